@@ -76,7 +76,8 @@ public final class BackupExtension {
             extension.checkDump(service, definitionOf(file, "services", service.name()));
         }
         file.volumes()
-                .forEach((key, volume) -> extension.checkVolume(volume, definitionOf(file, "volumes", key), mounted.contains(key)));
+                .forEach((key, volume) ->
+                        extension.checkVolume(volume, definitionOf(file, "volumes", key), mounted.contains(key)));
     }
 
     private void checkDump(Service service, ValueReader owner) {

@@ -90,8 +90,8 @@ final class BuildNormalizer {
                         pairs.entries().values().stream()
                                 .<Yaml>map(entry -> {
                                     String path = Normalizers.textOrEmpty(entry.value());
-                                    String text =
-                                            entry.key().name() + (path.isEmpty() ? "" : "=" + context.absoluteWithHome(path));
+                                    String text = entry.key().name()
+                                            + (path.isEmpty() ? "" : "=" + context.absoluteWithHome(path));
                                     return Yaml.Scalar.text(text, entry.key().span());
                                 })
                                 .toList(),

@@ -77,9 +77,10 @@ final class Composition {
             }
             List<String> includeChain = new ArrayList<>(includingFiles);
             includeChain.add(path);
-            Yaml.Mapping extended = new ExtendsResolver(this, merger, environment, diagnostics).resolve(normalizedFile.get());
-            Yaml.Mapping resolved =
-                    new IncludeResolver(this, environment, files, diagnostics).add(extended, normalizedFile.get(), includeChain);
+            Yaml.Mapping extended =
+                    new ExtendsResolver(this, merger, environment, diagnostics).resolve(normalizedFile.get());
+            Yaml.Mapping resolved = new IncludeResolver(this, environment, files, diagnostics)
+                    .add(extended, normalizedFile.get(), includeChain);
             MergeTags tags = tags(normalizedFile.get());
             merged = Optional.of(merged.map(earlier -> merger.merge(tags.pruneBase(earlier), resolved))
                     .orElse(resolved));
@@ -135,7 +136,8 @@ final class Composition {
         Yaml.Mapping validated = new SchemaCheck(reading, diagnostics)
                 .check(interpolated, file.get().version());
         Context context = new Context(file.get().version(), reading, directory, environment, files, diagnostics);
-        return Optional.of(new NormalizedFile(path, file.get(), validated, FileNormalizer.normalize(validated, context), context));
+        return Optional.of(
+                new NormalizedFile(path, file.get(), validated, FileNormalizer.normalize(validated, context), context));
     }
 
     Interpolator interpolator(Environment environment) {
@@ -147,7 +149,9 @@ final class Composition {
      * which ignores them.
      */
     MergeTags tags(NormalizedFile normalizedFile) {
-        return normalizedFile.context().reading() != Reading.PEER ? normalizedFile.file().tags() : MergeTags.NONE;
+        return normalizedFile.context().reading() != Reading.PEER
+                ? normalizedFile.file().tags()
+                : MergeTags.NONE;
     }
 
     void reportCycle(Span span, String message) {

@@ -22,8 +22,8 @@ final class DependencyNormalizer {
             "service_started", Condition.STARTED,
             "service_healthy", Condition.HEALTHY,
             "service_completed_successfully", Condition.COMPLETED);
-    private static final ValueNormalizer ENTRY =
-            Normalizers.mapping(Map.of(CONDITION, Normalizers::text, "required", Normalizers::asIs, "restart", DependencyNormalizer::restart));
+    private static final ValueNormalizer ENTRY = Normalizers.mapping(Map.of(
+            CONDITION, Normalizers::text, "required", Normalizers::asIs, "restart", DependencyNormalizer::restart));
 
     private DependencyNormalizer() {}
 

@@ -27,13 +27,16 @@ final class DeployNormalizer {
             "max_replicas_per_node", Normalizers::nonZeroNumber,
             "preferences", Normalizers.list(Normalizers.mapping(Map.of("spread", Normalizers::text)))));
 
-    private static final ValueNormalizer DISCRETE = Normalizers.mapping(Map.of("kind", Normalizers::text, "value", Normalizers::number));
+    private static final ValueNormalizer DISCRETE =
+            Normalizers.mapping(Map.of("kind", Normalizers::text, "value", Normalizers::number));
 
-    private static final ValueNormalizer GENERIC_RESOURCE = Normalizers.mapping(Map.of("discrete_resource_spec", DeployNormalizer::discrete));
+    private static final ValueNormalizer GENERIC_RESOURCE =
+            Normalizers.mapping(Map.of("discrete_resource_spec", DeployNormalizer::discrete));
 
     private static final ValueNormalizer RESOURCES = Normalizers.nonEmptyMapping(Map.of(
             "limits",
-            Normalizers.mapping(Map.of("cpus", Normalizers::text, "memory", Normalizers::size, "pids", Normalizers::nonZeroNumber)),
+            Normalizers.mapping(
+                    Map.of("cpus", Normalizers::text, "memory", Normalizers::size, "pids", Normalizers::nonZeroNumber)),
             "reservations",
             Normalizers.mapping(Map.of(
                     "cpus",

@@ -20,7 +20,9 @@ final class DockerSocketExtension {
 
     static Optional<Yaml> apply(Yaml value, Context context) {
         return value instanceof Yaml.Scalar
-                        && Normalizers.scalarText(value).filter(VALUES::contains).isPresent()
+                        && Normalizers.scalarText(value)
+                                .filter(VALUES::contains)
+                                .isPresent()
                 ? Optional.of(value)
                 : context.reject(
                         value.span(),

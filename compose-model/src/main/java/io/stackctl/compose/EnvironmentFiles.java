@@ -89,8 +89,8 @@ public final class EnvironmentFiles {
     private Source add(String name, int ordinal, Files.Content.Found content) {
         DotEnv.Parsed parsed = DotEnv.parse(ordinal, name, content.bytes(), this::get);
         parsed.problems()
-                .forEach(problem ->
-                        diagnostics.add(Diagnostic.at(line(parsed.source(), problem.line()), problem.code(), problem.message())
+                .forEach(problem -> diagnostics.add(
+                        Diagnostic.at(line(parsed.source(), problem.line()), problem.code(), problem.message())
                                 .withLabel(problem.label())));
         parsed.lines()
                 .forEach(line -> variables.put(

@@ -27,7 +27,11 @@ final class EnvironmentNormalizer {
                 mapping.entries()
                         .values()
                         .forEach(entry -> put(
-                                variables, entry.key().name(), Normalizers.scalarText(entry.value()), entry.key(), entry.value()));
+                                variables,
+                                entry.key().name(),
+                                Normalizers.scalarText(entry.value()),
+                                entry.key(),
+                                entry.value()));
             case Yaml.Sequence sequence ->
                 sequence.items().forEach(item -> {
                     String text = Normalizers.textOrEmpty(item);
@@ -75,7 +79,8 @@ final class EnvironmentNormalizer {
         if (variables.isEmpty()) {
             return service;
         }
-        variables.replaceAll((name, entry) -> new Yaml.Entry(entry.key(), withInheritedValue(name, entry.value(), context)));
+        variables.replaceAll(
+                (name, entry) -> new Yaml.Entry(entry.key(), withInheritedValue(name, entry.value(), context)));
         return service.with("environment", new Yaml.Mapping(variables, reader.valueSpan("environment")));
     }
 
@@ -88,7 +93,8 @@ final class EnvironmentNormalizer {
         return context.environment()
                 .get(name)
                 .or(() -> service.section("environment").text(name))
-                .or(() -> Optional.ofNullable(earlier.get(name)).flatMap(entry -> Normalizers.scalarText(entry.value())));
+                .or(() ->
+                        Optional.ofNullable(earlier.get(name)).flatMap(entry -> Normalizers.scalarText(entry.value())));
     }
 
     /**
@@ -182,7 +188,10 @@ final class EnvironmentNormalizer {
         DotEnv.Parsed parsed = DotEnv.parse(0, path, found.bytes(), variables);
         parsed.problems()
                 .forEach(problem -> context.diagnostics()
-                        .add(Diagnostic.at(origin.span(), problem.code(), path + ":" + problem.line() + ": " + problem.message())
+                        .add(Diagnostic.at(
+                                        origin.span(),
+                                        problem.code(),
+                                        path + ":" + problem.line() + ": " + problem.message())
                                 .withLabel(problem.label())));
         return parsed.lines().stream()
                 .map(line -> new Yaml.Entry(

@@ -35,7 +35,8 @@ final class ExtendsResolver {
     /** Returns the normalized file with every {@code extends} resolved. */
     Yaml.Mapping resolve(Composition.NormalizedFile normalizedFile) {
         filesByPath.put(normalizedFile.path(), Optional.of(normalizedFile));
-        Optional<Yaml.Mapping> declared = normalizedFile.normalized().get("services").flatMap(ValueReader::asMapping);
+        Optional<Yaml.Mapping> declared =
+                normalizedFile.normalized().get("services").flatMap(ValueReader::asMapping);
         if (declared.isEmpty()) {
             return normalizedFile.normalized();
         }
@@ -50,14 +51,17 @@ final class ExtendsResolver {
                         .ifPresent(resolved -> services.put(name, new Yaml.Entry(service.key(), resolved)));
             }
         }
-        return normalizedFile.normalized()
+        return normalizedFile
+                .normalized()
                 .with("services", new Yaml.Mapping(services, declared.get().span()));
     }
 
     /** @param chain the chain of services being resolved, each as {@code path service} */
-    private Optional<Yaml.Mapping> resolveService(Composition.NormalizedFile normalizedFile, String name, List<String> chain) {
+    private Optional<Yaml.Mapping> resolveService(
+            Composition.NormalizedFile normalizedFile, String name, List<String> chain) {
         YamlPath path = YamlPath.of("services", name);
-        Optional<Yaml.Mapping> definition = path.find(normalizedFile.normalized()).flatMap(ValueReader::asMapping);
+        Optional<Yaml.Mapping> definition =
+                path.find(normalizedFile.normalized()).flatMap(ValueReader::asMapping);
         Optional<Yaml> declared = path.child("extends").find(normalizedFile.validated());
         if (definition.isEmpty() || declared.isEmpty()) {
             return definition;
@@ -88,7 +92,8 @@ final class ExtendsResolver {
     }
 
     private Optional<Yaml.Mapping> base(Composition.NormalizedFile normalizedFile, Target target, List<String> chain) {
-        Set<String> names = normalizedFile.validated()
+        Set<String> names = normalizedFile
+                .validated()
                 .get("services")
                 .flatMap(ValueReader::asMapping)
                 .map(services -> services.entries().keySet())
@@ -100,7 +105,12 @@ final class ExtendsResolver {
                             "cannot extend undefined service `" + target.service() + "`")
                     .withLabel(Suggestion.didYouMean(target.service(), names)
                             .orElse("define it in `"
-                                    + normalizedFile.file().root().span().source().name() + "`")));
+                                    + normalizedFile
+                                            .file()
+                                            .root()
+                                            .span()
+                                            .source()
+                                            .name() + "`")));
             return Optional.empty();
         }
         return resolveService(normalizedFile, target.service(), chain);

@@ -30,15 +30,21 @@ final class FileNormalizer {
                 file.entry("services").map(Yaml.Entry::key).orElseGet(() -> new Yaml.Key("services", file.span())),
                 normalizeEntries(
                         services,
-                        (_, value) ->
-                                ValueReader.asMapping(value).map(service -> ServiceNormalizer.apply(service, context)))));
+                        (_, value) -> ValueReader.asMapping(value)
+                                .map(service -> ServiceNormalizer.apply(service, context)))));
         section(file, "networks", (key, value) -> Optional.of(ObjectNormalizer.network(key, value, context)))
                 .ifPresent(sections::add);
         section(file, "volumes", (key, value) -> Optional.of(ObjectNormalizer.volume(key, value, context)))
                 .ifPresent(sections::add);
-        section(file, "secrets", (key, value) -> Optional.of(ObjectNormalizer.fileObject("secret", key, value, context)))
+        section(
+                        file,
+                        "secrets",
+                        (key, value) -> Optional.of(ObjectNormalizer.fileObject("secret", key, value, context)))
                 .ifPresent(sections::add);
-        section(file, "configs", (key, value) -> Optional.of(ObjectNormalizer.fileObject("config", key, value, context)))
+        section(
+                        file,
+                        "configs",
+                        (key, value) -> Optional.of(ObjectNormalizer.fileObject("config", key, value, context)))
                 .ifPresent(sections::add);
         file.entries().values().stream()
                 .filter(entry -> entry.key().name().startsWith("x-"))
@@ -62,7 +68,8 @@ final class FileNormalizer {
         ValueReader.asMapping(section)
                 .ifPresent(mapping -> mapping.entries()
                         .values()
-                        .forEach(entry -> normalizer.apply(entry.key().name(), entry.value())
+                        .forEach(entry -> normalizer
+                                .apply(entry.key().name(), entry.value())
                                 .ifPresent(value -> entries.add(new Yaml.Entry(entry.key(), value)))));
         return Yaml.Mapping.of(entries, section.span());
     }

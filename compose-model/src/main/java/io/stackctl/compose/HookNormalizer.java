@@ -37,7 +37,8 @@ final class HookNormalizer {
         Map<String, ValueNormalizer> keys = new HashMap<>(IN_CONTAINER);
         keys.put("image", Normalizers::text);
         keys.put("per_replica", Normalizers::flag);
-        Optional<Yaml.Mapping> hook = ValueReader.asMapping(value).map(mapping -> Normalizers.apply(mapping, keys, context));
+        Optional<Yaml.Mapping> hook =
+                ValueReader.asMapping(value).map(mapping -> Normalizers.apply(mapping, keys, context));
         if (hook.filter(found ->
                         found.get("command").isEmpty() && found.get("image").isEmpty())
                 .isPresent()) {

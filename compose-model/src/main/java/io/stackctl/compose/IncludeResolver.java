@@ -46,7 +46,10 @@ final class IncludeResolver {
     private Optional<Yaml.Mapping> included(Yaml entry, Context context, List<String> includeChain) {
         Optional<ValueReader> longForm = ValueReader.asMapping(entry).map(ValueReader::of);
         List<String> paths =
-                longForm.map(reader -> texts(reader, "path")).orElseGet(() -> List.of(Normalizers.textOrEmpty(entry))).stream()
+                longForm
+                        .map(reader -> texts(reader, "path"))
+                        .orElseGet(() -> List.of(Normalizers.textOrEmpty(entry)))
+                        .stream()
                         .map(context::absolute)
                         .toList();
         if (paths.stream().anyMatch(includeChain::contains) || includeChain.size() > Limits.MAX_FILES) {

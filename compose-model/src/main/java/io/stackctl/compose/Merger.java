@@ -103,7 +103,9 @@ final class Merger {
         }
         for (Yaml.Entry entry : merged.entries().values()) {
             String key = entry.key().name();
-            if (entry.value() instanceof Yaml.Sequence list && base.get(key).isPresent() && !REPLACED_KEYS.contains(key)) {
+            if (entry.value() instanceof Yaml.Sequence list
+                    && base.get(key).isPresent()
+                    && !REPLACED_KEYS.contains(key)) {
                 merged = merged.with(key, KeyedList.deduplicate(key, list));
             }
         }

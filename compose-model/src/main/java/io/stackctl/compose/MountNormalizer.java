@@ -25,16 +25,25 @@ final class MountNormalizer {
             Normalizers::text,
             "bind",
             Normalizers.mapping(Map.of(
-                    "propagation", Normalizers::text, CREATE_HOST_PATH, Normalizers.stackctlOnly(MountNormalizer::createHostPath))),
+                    "propagation",
+                    Normalizers::text,
+                    CREATE_HOST_PATH,
+                    Normalizers.stackctlOnly(MountNormalizer::createHostPath))),
             "x-bind",
             Normalizers::text,
             "x-owner",
             MountNormalizer::owner,
             "volume",
-            Normalizers.mapping(
-                    Map.of("nocopy", Normalizers::flag, "subpath", Normalizers::text, "labels", Normalizers.stackctlOnly(Normalizers::pairs))),
+            Normalizers.mapping(Map.of(
+                    "nocopy",
+                    Normalizers::flag,
+                    "subpath",
+                    Normalizers::text,
+                    "labels",
+                    Normalizers.stackctlOnly(Normalizers::pairs))),
             "tmpfs",
-            Normalizers.mapping(Map.of("size", Normalizers::bytes, "mode", Normalizers.stackctlOnly(ServiceNormalizer::mode)))));
+            Normalizers.mapping(
+                    Map.of("size", Normalizers::bytes, "mode", Normalizers.stackctlOnly(ServiceNormalizer::mode)))));
 
     private MountNormalizer() {}
 

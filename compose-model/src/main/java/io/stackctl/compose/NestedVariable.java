@@ -1,8 +1,8 @@
 package io.stackctl.compose;
 
+import io.stackctl.compose.Template.Interpolated;
 import io.stackctl.compose.Template.Malformed;
 import io.stackctl.compose.Template.Missing;
-import io.stackctl.compose.Template.Interpolated;
 import io.stackctl.compose.Template.Result;
 import io.stackctl.compose.Template.SuspiciousForm;
 import io.stackctl.compose.Template.Use;

@@ -211,7 +211,9 @@ final class Normalizers {
         mapping.entries().forEach((key, entry) -> {
             ValueNormalizer normalizer = keys.get(key);
             if (normalizer != null && (!(normalizer instanceof ProjectOnly) || context.reading() == Reading.PROJECT)) {
-                normalizer.apply(entry.value(), context).ifPresent(value -> entries.add(new Yaml.Entry(entry.key(), value)));
+                normalizer
+                        .apply(entry.value(), context)
+                        .ifPresent(value -> entries.add(new Yaml.Entry(entry.key(), value)));
             } else if (!key.startsWith("x-")) {
                 context.warn(
                         entry.key().span(), Code.IGNORED_KEY, "`" + key + "` is not supported here", "it is ignored");

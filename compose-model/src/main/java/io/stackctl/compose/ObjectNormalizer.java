@@ -21,8 +21,8 @@ final class ObjectNormalizer {
     private static final Map<String, ValueNormalizer> POOL =
             Map.of("gateway", Normalizers::text, "ip_range", Normalizers::text, "subnet", Normalizers::text);
 
-    private static final ValueNormalizer IPAM =
-            Normalizers.nonEmptyMapping(Map.of("config", Normalizers.list(Normalizers.mapping(POOL)), "driver", Normalizers::text));
+    private static final ValueNormalizer IPAM = Normalizers.nonEmptyMapping(
+            Map.of("config", Normalizers.list(Normalizers.mapping(POOL)), "driver", Normalizers::text));
 
     private static final Map<String, ValueNormalizer> NETWORK = Map.ofEntries(
             entry("attachable", Normalizers::flag),
@@ -58,10 +58,13 @@ final class ObjectNormalizer {
     static final String DISPOSABLE = "x-disposable";
 
     private static final String CLUSTER_SPEC = "x-cluster-spec";
-    private static final ValueNormalizer TOPOLOGIES = Normalizers.list(Normalizers.mapping(Map.of("segments", Normalizers::pairs)));
+    private static final ValueNormalizer TOPOLOGIES =
+            Normalizers.list(Normalizers.mapping(Map.of("segments", Normalizers::pairs)));
     private static final Map<String, ValueNormalizer> CLUSTER_SPEC_PARTS = Map.of(
-            "capacity_range", Normalizers.mapping(Map.of("required_bytes", Normalizers::size, "limit_bytes", Normalizers::size)),
-            "accessibility_requirements", Normalizers.mapping(Map.of("requisite", TOPOLOGIES, "preferred", TOPOLOGIES)));
+            "capacity_range",
+                    Normalizers.mapping(Map.of("required_bytes", Normalizers::size, "limit_bytes", Normalizers::size)),
+            "accessibility_requirements",
+                    Normalizers.mapping(Map.of("requisite", TOPOLOGIES, "preferred", TOPOLOGIES)));
 
     private ObjectNormalizer() {}
 
@@ -121,8 +124,8 @@ final class ObjectNormalizer {
             return withExtensions(object, value);
         }
         Yaml.Mapping resolved = file.map(Yaml.Entry::value)
-                .map(path ->
-                        object.with("file", Yaml.Scalar.text(context.absolute(Normalizers.textOrEmpty(path)), path.span())))
+                .map(path -> object.with(
+                        "file", Yaml.Scalar.text(context.absolute(Normalizers.textOrEmpty(path)), path.span())))
                 .orElse(object);
         return withExtensions(resolved, value);
     }

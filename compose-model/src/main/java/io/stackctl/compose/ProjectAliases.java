@@ -138,8 +138,8 @@ final class ProjectAliases {
         return withClusterNames(Trees.mapValues(all, entry -> {
             Yaml.Mapping service = (Yaml.Mapping) entry.value();
             return service.get("depends_on")
-                    .map(dependencies -> service.with(
-                            "depends_on", withClusterNames((Yaml.Mapping) DependencyNormalizer.toLongSyntax(dependencies))))
+                    .map(dependencies -> service.with("depends_on", withClusterNames((Yaml.Mapping)
+                            DependencyNormalizer.toLongSyntax(dependencies))))
                     .orElse(service);
         }));
     }

@@ -24,7 +24,8 @@ final class ProjectDefaults {
 
     static Yaml.Mapping apply(Yaml.Key name, Yaml.Mapping service, Context context) {
         return cpuQuota(
-                expose(pullPolicy(networkMode(healthcheck(addRestartWithLabel(restart(name, service))))), context), context);
+                expose(pullPolicy(networkMode(healthcheck(addRestartWithLabel(restart(name, service))))), context),
+                context);
     }
 
     /**

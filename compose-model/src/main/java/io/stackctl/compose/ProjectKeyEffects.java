@@ -75,7 +75,8 @@ final class ProjectKeyEffects {
                     .allMatch(device -> DeviceRequestNormalizer.isCdi(device)
                             || Devices.parse(device).isPresent());
         } else {
-            return UNREPORTED_KEYS.contains(key) || (KeyEffects.HONORED.containsKey(key) && AccessBinder.supports(service, key));
+            return UNREPORTED_KEYS.contains(key)
+                    || (KeyEffects.HONORED.containsKey(key) && AccessBinder.supports(service, key));
         }
         return true;
     }

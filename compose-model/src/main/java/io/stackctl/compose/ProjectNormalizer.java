@@ -27,7 +27,8 @@ final class ProjectNormalizer {
             entry(
                     "label_file",
                     (value, context) -> Normalizers.texts(value, context)
-                            .flatMap(paths -> Normalizers.list(ProjectNormalizer::path).apply(paths, context))),
+                            .flatMap(paths ->
+                                    Normalizers.list(ProjectNormalizer::path).apply(paths, context))),
             entry("memswap_limit", Normalizers::asIs),
             entry("post_start", Normalizers.list(HookNormalizer::inContainer)),
             entry("pre_start", Normalizers.list(HookNormalizer::beforeStart)),
@@ -68,7 +69,8 @@ final class ProjectNormalizer {
     }
 
     private static Optional<Yaml> path(Yaml value, Context context) {
-        return Normalizers.scalarText(value).map(path -> Yaml.Scalar.text(context.absoluteWithHome(path), value.span()));
+        return Normalizers.scalarText(value)
+                .map(path -> Yaml.Scalar.text(context.absoluteWithHome(path), value.span()));
     }
 
     /**

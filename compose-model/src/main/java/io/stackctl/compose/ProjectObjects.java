@@ -46,11 +46,12 @@ final class ProjectObjects {
         if (List.of(options.text("o").orElse("").split(",", -1)).contains("bind")) {
             options.located("device")
                     .filter(device -> !PathNames.isAbsolute(device.value()))
-                    .ifPresent(device -> context.reject(
-                            device.span(),
-                            Code.INVALID_VOLUME,
-                            "the nodes do not have the directory `" + device.value() + "`",
-                            "mount the directory in the services' `volumes`, or use an absolute path that exists on the nodes"));
+                    .ifPresent(
+                            device -> context.reject(
+                                    device.span(),
+                                    Code.INVALID_VOLUME,
+                                    "the nodes do not have the directory `" + device.value() + "`",
+                                    "mount the directory in the services' `volumes`, or use an absolute path that exists on the nodes"));
         }
         return reader.flag("external")
                 ? volume

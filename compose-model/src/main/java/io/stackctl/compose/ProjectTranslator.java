@@ -28,7 +28,8 @@ final class ProjectTranslator {
     static Yaml.Mapping readFiles(Yaml.Mapping file, Context context) {
         return Trees.mapServices(
                 file,
-                (_, service) -> labels(EnvironmentNormalizer.resolve(service, context).without("env_file"), context));
+                (_, service) ->
+                        labels(EnvironmentNormalizer.resolve(service, context).without("env_file"), context));
     }
 
     private static Yaml.Mapping labels(Yaml.Mapping service, Context context) {

@@ -33,10 +33,11 @@ final class ServiceNormalizer {
             "test", ServiceNormalizer::healthcheckTest,
             "timeout", Normalizers::duration));
 
-    private static final ValueNormalizer CREDENTIAL_SPEC =
-            Normalizers.nonEmptyMapping(Map.of("config", Normalizers::text, "file", Normalizers::text, "registry", Normalizers::text));
+    private static final ValueNormalizer CREDENTIAL_SPEC = Normalizers.nonEmptyMapping(
+            Map.of("config", Normalizers::text, "file", Normalizers::text, "registry", Normalizers::text));
 
-    private static final ValueNormalizer LOGGING = Normalizers.mapping(Map.of("driver", Normalizers::text, "options", Normalizers::pairs));
+    private static final ValueNormalizer LOGGING =
+            Normalizers.mapping(Map.of("driver", Normalizers::text, "options", Normalizers::pairs));
 
     private static final ValueNormalizer FILE_REFERENCE = Normalizers.mapping(Map.of(
             "source", Normalizers::text,
@@ -161,10 +162,12 @@ final class ServiceNormalizer {
             return Optional.of(entry);
         }
         if (entry.key().name().equals(ScheduleExtension.KEY)) {
-            return ScheduleExtension.apply(entry.value(), context).map(schedule -> new Yaml.Entry(entry.key(), schedule));
+            return ScheduleExtension.apply(entry.value(), context)
+                    .map(schedule -> new Yaml.Entry(entry.key(), schedule));
         }
         if (entry.key().name().equals(DockerSocketExtension.KEY)) {
-            return DockerSocketExtension.apply(entry.value(), context).map(socket -> new Yaml.Entry(entry.key(), socket));
+            return DockerSocketExtension.apply(entry.value(), context)
+                    .map(socket -> new Yaml.Entry(entry.key(), socket));
         }
         if (!entry.key().name().equals("x-pre-deploy")) {
             return Optional.of(entry);
@@ -266,8 +269,8 @@ final class ServiceNormalizer {
         switch (value) {
             case Yaml.Sequence sequence ->
                 sequence.items()
-                        .forEach(item -> networks.add(
-                                new Yaml.Entry(new Yaml.Key(Normalizers.textOrEmpty(item), item.span()), nullValue(item))));
+                        .forEach(item -> networks.add(new Yaml.Entry(
+                                new Yaml.Key(Normalizers.textOrEmpty(item), item.span()), nullValue(item))));
             case Yaml.Mapping mapping ->
                 mapping.entries()
                         .values()
@@ -292,10 +295,12 @@ final class ServiceNormalizer {
         if (!(value instanceof Yaml.Mapping mapping)) {
             return Optional.empty();
         }
-        ValueNormalizer softAndHard = Normalizers.mapping(Map.of("hard", Normalizers::number, "soft", Normalizers::number));
+        ValueNormalizer softAndHard =
+                Normalizers.mapping(Map.of("hard", Normalizers::number, "soft", Normalizers::number));
         List<Yaml.Entry> limits = new ArrayList<>();
         mapping.entries().values().forEach(entry -> {
-            ValueNormalizer normalizer = entry.value() instanceof Yaml.Mapping ? softAndHard : ServiceNormalizer::ulimit;
+            ValueNormalizer normalizer =
+                    entry.value() instanceof Yaml.Mapping ? softAndHard : ServiceNormalizer::ulimit;
             normalizer.apply(entry.value(), context).ifPresent(limit -> limits.add(new Yaml.Entry(entry.key(), limit)));
         });
         return limits.isEmpty() ? Optional.empty() : Optional.of(Yaml.Mapping.of(limits, value.span()));

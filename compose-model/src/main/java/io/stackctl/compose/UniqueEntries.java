@@ -68,7 +68,8 @@ final class UniqueEntries {
      */
     private static Object port(ValueReader port) {
         return List.of(
-                port.text(PortNormalizer.HOST_IP).filter(address -> !address.equals("0.0.0.0") && !address.equals("::")),
+                port.text(PortNormalizer.HOST_IP)
+                        .filter(address -> !address.equals("0.0.0.0") && !address.equals("::")),
                 port.text("published"),
                 port.text("target"),
                 port.text("protocol").orElse("tcp"));

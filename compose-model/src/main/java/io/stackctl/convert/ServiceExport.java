@@ -66,7 +66,8 @@ final class ServiceExport {
         }
         var section = body.putObject("networks");
         spec.networks()
-                .forEach(attachment -> section.set(names.keyFor("networks", attachment.network()), network(attachment)));
+                .forEach(
+                        attachment -> section.set(names.keyFor("networks", attachment.network()), network(attachment)));
     }
 
     /** Omits the alias for the service's own key, which is added automatically. */

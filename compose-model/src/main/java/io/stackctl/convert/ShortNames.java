@@ -48,7 +48,8 @@ final class ShortNames {
      */
     private void assignKeys(String section, Set<String> names) {
         var namesByKey = new HashMap<String, String>();
-        names.forEach(name -> namesByKey.merge(shorten(name), name, (first, next) -> followsFromKey(next) ? next : first));
+        names.forEach(
+                name -> namesByKey.merge(shorten(name), name, (first, next) -> followsFromKey(next) ? next : first));
         var keys = new HashMap<String, String>();
         for (var name : names) {
             var key = shorten(name);

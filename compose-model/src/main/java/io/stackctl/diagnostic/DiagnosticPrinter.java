@@ -75,7 +75,9 @@ public final class DiagnosticPrinter {
             diagnostic.label().ifPresent(label -> help(out, gutter, label));
         }
         for (Diagnostic.Related related : diagnostic.related()) {
-            out.append("note: ").append(Snippet.replaceControlCharacters(related.note())).append('\n');
+            out.append("note: ")
+                    .append(Snippet.replaceControlCharacters(related.note()))
+                    .append('\n');
             snippet(out, diagnostic, related.span(), Optional.empty(), gutter);
         }
         if (!diagnostic.help().isEmpty() && diagnostic.span().isPresent()) {
@@ -87,8 +89,10 @@ public final class DiagnosticPrinter {
 
     /** Formats a diagnostic on one line, for tools: {@code file:line:column: error[code]: message}. */
     public String printLine(Diagnostic diagnostic) {
-        String location =
-                diagnostic.span().map(span -> Snippet.replaceControlCharacters(span + ": ")).orElse("");
+        String location = diagnostic
+                .span()
+                .map(span -> Snippet.replaceControlCharacters(span + ": "))
+                .orElse("");
         String label = diagnostic.label().map(text -> " (" + text + ")").orElse("");
         return location + diagnostic.code().severity().word() + "["
                 + diagnostic.code().slug() + "]: " + Snippet.replaceControlCharacters(diagnostic.message() + label);
@@ -111,7 +115,9 @@ public final class DiagnosticPrinter {
         String underline = " ".repeat(snippet.offset(span.column()))
                 + paint(
                         diagnostic,
-                        marks + label.map(text -> " " + Snippet.replaceControlCharacters(text)).orElse(""));
+                        marks
+                                + label.map(text -> " " + Snippet.replaceControlCharacters(text))
+                                        .orElse(""));
         out.append(bar(gutter)).append(' ').append(underline).append('\n');
     }
 

@@ -32,7 +32,9 @@ final class Limits {
      * document grows. This is go-yaml's rule, so the same files are rejected.
      */
     static boolean allowsAliases(long aliased, long nodes) {
-        return aliased <= ALWAYS_ALLOWED_ALIASED_NODES || nodes <= MAX_NODES_WITHOUT_ALIAS_LIMIT || (double) aliased / nodes <= maxAliasRatio(nodes);
+        return aliased <= ALWAYS_ALLOWED_ALIASED_NODES
+                || nodes <= MAX_NODES_WITHOUT_ALIAS_LIMIT
+                || (double) aliased / nodes <= maxAliasRatio(nodes);
     }
 
     private static double maxAliasRatio(long nodes) {

@@ -69,7 +69,9 @@ public final class Source {
         }
         int step = Math.min((column - 1) / CHECKPOINT_INTERVAL, checkpoints.length - 1);
         int index = checkpoints[step];
-        for (int remaining = column - 1 - step * CHECKPOINT_INTERVAL; remaining > 0 && index < text.length(); remaining--) {
+        for (int remaining = column - 1 - step * CHECKPOINT_INTERVAL;
+                remaining > 0 && index < text.length();
+                remaining--) {
             index += Character.charCount(text.codePointAt(index));
         }
         return index;

@@ -97,7 +97,8 @@ class ValueNormalizersTest {
         String ports = switch (PortSyntax.parse(text)) {
             case PortSyntax.Invalid _ -> "-";
             case PortSyntax.Parsed(var parsed) ->
-                String.join(" ", parsed.stream().map(ValueNormalizersTest::print).toList());
+                String.join(
+                        " ", parsed.stream().map(ValueNormalizersTest::print).toList());
         };
 
         assertThat(ports).isEqualTo(expected);

@@ -87,7 +87,8 @@ public final class BackupSources {
 
     /** Whether a service mounts the volume, and it is not excluded. A policy of one service overrides another's exclusion. */
     boolean includes(String name) {
-        return mounts.containsKey(name) && !backupLabels(name).distinct().toList().equals(List.of(BackupPolicy.OFF));
+        return mounts.containsKey(name)
+                && !backupLabels(name).distinct().toList().equals(List.of(BackupPolicy.OFF));
     }
 
     /** Returns all volume copies that hold service data, including those that are excluded from backups. */

@@ -49,7 +49,8 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                     && (recordedCopies.isEmpty()
                             || (!recordedCopies.containsKey(copy.node())
                                     && snapshot.time().isAfter(saved.at())));
-            if (lost.test(copy.node()) && (missingFromState || (match.replacesExistingCopy() && copies.contains(copy)))) {
+            if (lost.test(copy.node())
+                    && (missingFromState || (match.replacesExistingCopy() && copies.contains(copy)))) {
                 restores.put(copy, planned.restore());
                 if (snapshot.live()) {
                     warnings.add("the backup of volume " + copy.name()

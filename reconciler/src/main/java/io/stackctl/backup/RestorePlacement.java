@@ -118,7 +118,8 @@ public final class RestorePlacement {
             throw new RestoreRefusal("only " + ready.size() + " of " + needed + " nodes are ready; join the others");
         }
         var allowed = ready.stream()
-                .filter(node -> node.takesNewTasks() && serviceExcludingNode(group, node).isEmpty())
+                .filter(node -> node.takesNewTasks()
+                        && serviceExcludingNode(group, node).isEmpty())
                 .toList();
         var related = services(group)
                 .flatMap(spec -> VolumeMount.of(spec).stream())
@@ -128,8 +129,8 @@ public final class RestorePlacement {
                 .toList();
         return allowed.stream()
                 .filter(node -> conflictingVolume(group, node.id()).isEmpty())
-                .min(Comparator.comparing((Node node) ->
-                                related.stream().noneMatch(name -> occupiedCopies.contains(new VolumeCopy(name, node.id()))))
+                .min(Comparator.comparing((Node node) -> related.stream()
+                                .noneMatch(name -> occupiedCopies.contains(new VolumeCopy(name, node.id()))))
                         .thenComparing(node -> !hasOriginalHostname(group, node))
                         .thenComparing(node -> copyCountByNode.getOrDefault(node.id(), 0)))
                 .map(Node::id)

@@ -121,8 +121,8 @@ public final class RestorePlanner {
                         () -> warnings.add(
                                 "volume " + name + " is not restored, because it is not named after its stack")));
         if (!options.exact() && names.stream().anyMatch(backupSources::includes)) {
-            names.removeIf(name ->
-                    !backupSources.includes(name) && !rename.apply(options.target()).equals(Optional.of(name)));
+            names.removeIf(name -> !backupSources.includes(name)
+                    && !rename.apply(options.target()).equals(Optional.of(name)));
         }
         for (var match : available) {
             var planned = match.planned();
@@ -183,7 +183,9 @@ public final class RestorePlanner {
         for (var group : RestorePlacement.groups(state, unplaced)) {
             var from = group.getFirst().restore().from();
             boolean sourceCopyExists = !added.containsAll(group) && !isLost(from);
-            var node = options.node().isPresent() ? options.node().get() : sourceCopyExists ? from : placement.choose(group);
+            var node = options.node().isPresent()
+                    ? options.node().get()
+                    : sourceCopyExists ? from : placement.choose(group);
             if (!sourceCopyExists || !node.equals(from)) {
                 checkRelocation(placement, group, node, sourceCopyExists);
             }
@@ -220,7 +222,8 @@ public final class RestorePlanner {
         return placed;
     }
 
-    private void checkRelocation(RestorePlacement placement, List<PlannedRestore> group, NodeId id, boolean sourceCopyExists)
+    private void checkRelocation(
+            RestorePlacement placement, List<PlannedRestore> group, NodeId id, boolean sourceCopyExists)
             throws RestoreRefusal {
         var hostname = VolumeReasons.name(state, id);
         var node = state.nodes()
@@ -266,7 +269,8 @@ public final class RestorePlanner {
                             .distinct()
                             .count()
                     > 1) {
-                warnings.add("volumes " + String.join(", ", source.names()) + " come from backups taken at different times");
+                warnings.add(
+                        "volumes " + String.join(", ", source.names()) + " come from backups taken at different times");
             }
             if (!sourceRestores.isEmpty() || (source.stacks().contains(stack) && stack.equals(options.target()))) {
                 source.names().stream()

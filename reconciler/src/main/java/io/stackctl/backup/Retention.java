@@ -37,7 +37,8 @@ public final class Retention {
         }
         // Ignore snapshots dated in the future: they would count as the newest and make valid snapshots expire.
         var candidates = snapshots.stream()
-                .filter(snapshot -> snapshot.isFromCluster(state) && !snapshot.time().isAfter(now))
+                .filter(snapshot ->
+                        snapshot.isFromCluster(state) && !snapshot.time().isAfter(now))
                 .sorted(BackupSnapshot.OLDEST_FIRST.reversed())
                 .toList();
         var series = new TreeMap<String, List<BackupSnapshot>>();

@@ -13,7 +13,12 @@ import java.util.Optional;
  *     label
  */
 public record BackupRepository(
-        String name, String id, String location, Bytes encryptedCredentials, Mode mode, Optional<String> defaultPolicy) {
+        String name,
+        String id,
+        String location,
+        Bytes encryptedCredentials,
+        Mode mode,
+        Optional<String> defaultPolicy) {
     /** The first log format that stores backups. Every daemon that supports this format can also take backups. */
     public static final int FORMAT = 8;
 

@@ -60,7 +60,9 @@ public record TaskTable(
         var old = tasks.get(task.id());
         var counts = old.isEmpty()
                 ? withAdjustedCounts(task, 1)
-                : affectSameCounts(old.get(), task) ? this : withAdjustedCounts(old.get(), -1).withAdjustedCounts(task, 1);
+                : affectSameCounts(old.get(), task)
+                        ? this
+                        : withAdjustedCounts(old.get(), -1).withAdjustedCounts(task, 1);
         return new TaskTable(byService.with(task.service(), tasks.with(task.id(), task)), counts);
     }
 

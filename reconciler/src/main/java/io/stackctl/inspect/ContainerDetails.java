@@ -119,7 +119,9 @@ public final class ContainerDetails {
             .inline(COMMAND, view -> view.container().command())
             .inline(NAMING, view -> view.container().naming())
             .optionalText("StopSignal", view -> view.container().stopSignal())
-            .duration("StopGracePeriod", view -> view.unlessDefault(view.container().stopGrace(), Defaults.STOP_GRACE))
+            .duration(
+                    "StopGracePeriod",
+                    view -> view.unlessDefault(view.container().stopGrace(), Defaults.STOP_GRACE))
             .optionalObject("Healthcheck", HEALTHCHECK, view -> view.container().healthcheck())
             .objects("Mounts", MOUNT, view -> view.container().mounts())
             .objects("Secrets", file("Secret"), view -> files(view.container().secrets(), view.known()::secret))

@@ -56,14 +56,17 @@ final class AnonymousVolumePlanner {
                 wanted, generation > 0 ? generation : latestGeneration(recordedNames(draft, wanted)) + 1, paths);
         var mounted = AnonymousVolumes.paths(withPersistentVolumes);
         if (draft.options().renewAnonymousVolumes() && !mounted.isEmpty()) {
-            return AnonymousVolumes.withGeneration(wanted, nextGeneration(draft, live, withPersistentVolumes), List.of());
+            return AnonymousVolumes.withGeneration(
+                    wanted, nextGeneration(draft, live, withPersistentVolumes), List.of());
         }
         // Volumes that the engine named get stackctl's names only when their tasks are replaced, so force an update.
         boolean needsForcedUpdate = generation == 0
                 && withPersistentVolumes.keepsTasksOf(running)
                 && tasksWithEngineNamedVolumes(draft, live).anyMatch(Task::staying)
                 && !mounted.isEmpty();
-        return needsForcedUpdate ? withPersistentVolumes.withForceUpdate(withPersistentVolumes.forceUpdate() + 1) : withPersistentVolumes;
+        return needsForcedUpdate
+                ? withPersistentVolumes.withForceUpdate(withPersistentVolumes.forceUpdate() + 1)
+                : withPersistentVolumes;
     }
 
     private static Stream<Task> tasksWithEngineNamedVolumes(PlanDraft draft, Service live) {

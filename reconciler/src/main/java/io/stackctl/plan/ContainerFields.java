@@ -141,8 +141,10 @@ final class ContainerFields {
         fields.addReplacingTasks("healthcheck.test", Fields.list(check.test()))
                 .addReplacingTasks("healthcheck.interval", check.interval().map(Fields::duration))
                 .addReplacingTasks("healthcheck.timeout", check.timeout().map(Fields::duration))
-                .addReplacingTasks("healthcheck.start_period", check.startPeriod().map(Fields::duration))
-                .addReplacingTasks("healthcheck.start_interval", check.startInterval().map(Fields::duration))
+                .addReplacingTasks(
+                        "healthcheck.start_period", check.startPeriod().map(Fields::duration))
+                .addReplacingTasks(
+                        "healthcheck.start_interval", check.startInterval().map(Fields::duration))
                 .addReplacingTasks("healthcheck.retries", check.retries());
     }
 
@@ -156,13 +158,14 @@ final class ContainerFields {
                 .addReplacingTasks("isolation", privileges.isolation());
         privileges
                 .ulimits()
-                .forEach(limit -> fields.addReplacingTasks("ulimits " + limit.name(), limit.soft() + ":" + limit.hard()));
+                .forEach(limit ->
+                        fields.addReplacingTasks("ulimits " + limit.name(), limit.soft() + ":" + limit.hard()));
     }
 
     private static void access(Fields fields, NodeAccess access) {
         access.devices()
-                .forEach(device ->
-                        fields.addReplacingTasks("devices " + device.target(), device.source() + " " + device.permissions()));
+                .forEach(device -> fields.addReplacingTasks(
+                        "devices " + device.target(), device.source() + " " + device.permissions()));
         access.deviceRequests()
                 .forEach(request -> fields.addReplacingTasks("resources.reservations.devices", deviceRequest(request)));
         fields.addReplacingTasks("device_cgroup_rules", Fields.list(access.deviceRules()))

@@ -44,7 +44,8 @@ final class DiscardedVolumes {
                 cause,
                 (task, path) -> surplus.contains(task.slot())
                         || (!wanted.keepsTasksOf(state.spec(task.spec()))
-                                && !(generation == AnonymousVolumes.FIRST_GENERATION && persistentPaths.contains(path))));
+                                && !(generation == AnonymousVolumes.FIRST_GENERATION
+                                        && persistentPaths.contains(path))));
     }
 
     static List<DataLoss> ofRemovedService(ClusterState state, Service live) {

@@ -30,7 +30,8 @@ record MountContent(String target, String volume, String subpath, boolean readOn
             var target = normalize(mount.target());
             if (mount instanceof MountSpec.Bind bind) {
                 for (var directory : DataDirectory.of(singleMountSpec)) {
-                    var subpath = normalize(bind.source().substring(directory.path().length()));
+                    var subpath =
+                            normalize(bind.source().substring(directory.path().length()));
                     found.add(new MountContent(target, directory.volume(), subpath, bind.readOnly(), false));
                 }
             } else if (mount instanceof MountSpec.Volume volume && !volume.disposable()) {

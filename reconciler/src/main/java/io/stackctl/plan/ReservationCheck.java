@@ -26,7 +26,8 @@ final class ReservationCheck {
         var currentPorts = planned.before().map(Service::ports).orElse(List.of());
         planned.spec().ports().stream()
                 .filter(port -> currentPorts.stream().noneMatch(port::overlaps))
-                .filter(port -> claim.spec().ports().stream().anyMatch(other -> PortConflicts.portsConflict(port, other)))
+                .filter(port ->
+                        claim.spec().ports().stream().anyMatch(other -> PortConflicts.portsConflict(port, other)))
                 .forEach(port ->
                         draft.refusals.add(reserved("port " + port.published().orElseThrow(), claim)));
     }

@@ -36,7 +36,8 @@ final class ServiceFields {
         rollout(fields, "deploy.update_config", spec.update());
         rollout(fields, "deploy.rollback_config", spec.rollback());
         placement(fields, spec.placement());
-        spec.networks().forEach(network -> fields.addReplacingTasks("networks " + network.network(), attachment(network)));
+        spec.networks()
+                .forEach(network -> fields.addReplacingTasks("networks " + network.network(), attachment(network)));
         spec.ports().forEach(port -> port(fields, port));
         spec.dependencies()
                 .ifPresent(dependencies -> dependencies
@@ -135,7 +136,8 @@ final class ServiceFields {
                 + (port.proxyProtocol() ? ", x-publish proxy_protocol v2" : "");
         switch (port.mode()) {
             case INGRESS ->
-                fields.addInPlace("ports " + port.target() + "/" + port.protocol().text(), text);
+                fields.addInPlace(
+                        "ports " + port.target() + "/" + port.protocol().text(), text);
             case HOST ->
                 fields.addReplacingTasks(
                         "ports " + port.target() + "/" + port.protocol().text() + " host", text);

@@ -77,8 +77,8 @@ final class ServicePlanner {
             draft.steps.add(new PlanStep.Change(Subject.of(live), List.of(), new Effect.Resumed()));
         } else if (transition.endedTasks(live, wanted) > 0) {
             draft.put(PlannedService.changed(draft.state(), live, transition.restarted(live, wanted), running));
-            draft.steps.add(
-                    ServiceStartStep.restartEndedStep(draft.state(), live, running, wanted, transition.endedTasks(live, wanted)));
+            draft.steps.add(ServiceStartStep.restartEndedStep(
+                    draft.state(), live, running, wanted, transition.endedTasks(live, wanted)));
         } else {
             draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         }

@@ -21,12 +21,14 @@ final class ServiceStartStep {
     }
 
     /** The step that restarts only the ended tasks of a service, and keeps its other tasks. */
-    static PlanStep restartEndedStep(ClusterState state, Service live, ServiceSpec running, ServiceSpec wanted, int ended) {
+    static PlanStep restartEndedStep(
+            ClusterState state, Service live, ServiceSpec running, ServiceSpec wanted, int ended) {
         var fields = new ArrayList<>(
                 Images.equalIgnoringPlatforms(running, wanted)
                         ? List.<FieldChange>of()
                         : SpecDiff.between(running, wanted).fields());
-        fields.add(new FieldChange(ENDED_TASKS_FIELD, Optional.of(Integer.toString(ended)), Optional.of("0"), false, false));
+        fields.add(new FieldChange(
+                ENDED_TASKS_FIELD, Optional.of(Integer.toString(ended)), Optional.of("0"), false, false));
         int before = Math.max(0, TaskCounts.wanted(state, running) - ended);
         return new PlanStep.Change(
                 Subject.of(live), fields, new Effect.Scaled(before, TaskCounts.wanted(state, wanted)));

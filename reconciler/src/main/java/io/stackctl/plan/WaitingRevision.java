@@ -135,7 +135,9 @@ public final class WaitingRevision {
             planner.draft.put(PlannedService.changed(
                     state,
                     live,
-                    transition.startsStoppedService(live) ? transition.started(live, spec) : transition.resumed(live, spec),
+                    transition.startsStoppedService(live)
+                            ? transition.started(live, spec)
+                            : transition.resumed(live, spec),
                     spec));
         }
     }

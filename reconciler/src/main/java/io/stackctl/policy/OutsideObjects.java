@@ -125,7 +125,8 @@ final class OutsideObjects {
         var pattern = NamePattern.of(NODE_HOSTNAME.matcher(template).replaceAll("{{.Node.ID}}"), spec);
         var lower = pattern.lowerCase();
         ownership
-                .outsideStacksLongerThan(Ownership.prefixLength(withoutTasksPrefix(pattern.fixedPrefix()), ownership.isCallerStack()))
+                .outsideStacksLongerThan(
+                        Ownership.prefixLength(withoutTasksPrefix(pattern.fixedPrefix()), ownership.isCallerStack()))
                 .filter(stack -> Stream.of(stack + "_", TASKS_DNS_PREFIX + stack + "_")
                         .anyMatch(prefix ->
                                 lower.overlaps(NamePattern.startingWith(prefix).lowerCase())))
@@ -133,7 +134,9 @@ final class OutsideObjects {
     }
 
     private static String withoutTasksPrefix(String name) {
-        return name.regionMatches(true, 0, TASKS_DNS_PREFIX, 0, TASKS_DNS_PREFIX.length()) ? name.substring(TASKS_DNS_PREFIX.length()) : name;
+        return name.regionMatches(true, 0, TASKS_DNS_PREFIX, 0, TASKS_DNS_PREFIX.length())
+                ? name.substring(TASKS_DNS_PREFIX.length())
+                : name;
     }
 
     private void dnsName(String key, String item, String name, NetworkAttachment attachment) {

@@ -117,7 +117,8 @@ public final class SpecPolicy {
      */
     public List<Violation> checkMount(
             String service, MountSpec written, MountSpec expanded, Optional<MountSpec.Volume> existing) {
-        return withoutAllowed(new ExpandedMounts(service, isCallerStack, this::allows).check(written, expanded, existing));
+        return withoutAllowed(
+                new ExpandedMounts(service, isCallerStack, this::allows).check(written, expanded, existing));
     }
 
     /**

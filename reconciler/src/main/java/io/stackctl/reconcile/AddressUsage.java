@@ -137,7 +137,8 @@ final class AddressUsage {
      * addresses, the address reserved for a gateway, and fixed addresses of services.
      */
     Optional<Ipv4Address> next(Network network) {
-        return next(network, addressesOn(network, fixedInStoredSpecs)).or(() -> next(network, addressesOn(network, fixedInCurrentSpecs)));
+        return next(network, addressesOn(network, fixedInStoredSpecs))
+                .or(() -> next(network, addressesOn(network, fixedInCurrentSpecs)));
     }
 
     /**
@@ -146,7 +147,8 @@ final class AddressUsage {
      */
     Optional<Ipv4Address> gateway(Network network) {
         var preferred = reservedGateway(network);
-        return isFree(network, preferred) && !addressesOn(network, fixedInStoredSpecs).contains(preferred)
+        return isFree(network, preferred)
+                        && !addressesOn(network, fixedInStoredSpecs).contains(preferred)
                 ? Optional.of(preferred)
                 : next(network);
     }

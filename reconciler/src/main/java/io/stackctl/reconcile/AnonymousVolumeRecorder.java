@@ -62,7 +62,9 @@ final class AnonymousVolumeRecorder implements Stage {
         var withPersistentVolumes = AnonymousVolumes.generation(spec) > 0
                 ? spec
                 : AnonymousVolumes.withGeneration(spec, AnonymousVolumes.FIRST_GENERATION, List.of());
-        return generation(spec) == generation && !paths.isEmpty() ? AnonymousVolumes.withImagePaths(withPersistentVolumes, paths) : withPersistentVolumes;
+        return generation(spec) == generation && !paths.isEmpty()
+                ? AnonymousVolumes.withImagePaths(withPersistentVolumes, paths)
+                : withPersistentVolumes;
     }
 
     /**

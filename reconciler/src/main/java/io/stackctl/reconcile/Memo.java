@@ -96,12 +96,16 @@ public final class Memo {
         }
         // Setting the wall clock invalidates the wake-up times of scheduled services.
         boolean sameInputs = wallOffset.equals(observed.wallOffset())
-                && lastExaminedState.map(before -> sameClusterInputs(before, state)).orElse(false);
+                && lastExaminedState
+                        .map(before -> sameClusterInputs(before, state))
+                        .orElse(false);
         wallOffset = observed.wallOffset();
         // Every write stores a request result, so only the expiry of results triggers a sweep (a pass over objects
         // other than services and tasks), not their addition.
         var resultsExpireAt = RequestExpiry.nextExpiry(state.requests());
-        boolean sweeps = !lastSweptState.map(before -> sameObjects(before, state)).orElse(false)
+        boolean sweeps = !lastSweptState
+                        .map(before -> sameObjects(before, state))
+                        .orElse(false)
                 || sweepAt.map(when -> !observed.now().isBefore(when)).orElse(false)
                 || resultsExpireAt.map(when -> !observed.now().isBefore(when)).orElse(false);
         if (!sweeps) {
@@ -249,7 +253,8 @@ public final class Memo {
         lastExaminedState = Optional.of(state);
         batches.ifPresent(current -> current.finish(draft));
         if (work.sweeps()) {
-            lastSweptState = draft.reachedChangeLimit() || draft.needsAnotherSweep() ? Optional.empty() : Optional.of(state);
+            lastSweptState =
+                    draft.reachedChangeLimit() || draft.needsAnotherSweep() ? Optional.empty() : Optional.of(state);
             sweepAt = draft.wakeConditions().clusterTimer();
         }
         if (draft.reachedChangeLimit()) {

@@ -108,7 +108,9 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         }
         return new SlotRolloutState(
                 place,
-                failed || (!created && !hasOutdatedTask) ? SlotRolloutState.Stage.WATCHED : SlotRolloutState.Stage.IN_WORK,
+                failed || (!created && !hasOutdatedTask)
+                        ? SlotRolloutState.Stage.WATCHED
+                        : SlotRolloutState.Stage.IN_WORK,
                 failure);
     }
 

@@ -67,7 +67,8 @@ final class VolumeOwners implements Stage {
         // Do not create a record for a volume whose name starts with the owning stack's name: the engine's label then
         // already shows the right owner.
         boolean impliedByName = existing.isEmpty() && !owners.isEmpty() && name.startsWith(owner + "_");
-        boolean withinVolumeLimit = existing.isPresent() || draft.state().volumes().size() < Limits.VOLUMES;
+        boolean withinVolumeLimit =
+                existing.isPresent() || draft.state().volumes().size() < Limits.VOLUMES;
         if (!impliedByName
                 && withinVolumeLimit
                 && previousOwner.filter(owner::equals).isEmpty()

@@ -86,7 +86,8 @@ final class Writers {
         return rivals(task)
                 .filter(otherWriter -> otherWriter.precedence() > 0)
                 .map(OtherWriter::task)
-                .anyMatch(other -> other.desired() == Desired.READY && other.phase() == Phase.READY && waitsForStorage(other));
+                .anyMatch(other ->
+                        other.desired() == Desired.READY && other.phase() == Phase.READY && waitsForStorage(other));
     }
 
     /** Whether the task is held because of a rival. */
@@ -159,10 +160,12 @@ final class Writers {
         if (!rank.isDeparting() && !otherRank.isDeparting()) {
             return false;
         }
-        if ((!rank.isDeparting() && updatesStartFirst(task)) || (!otherRank.isDeparting() && updatesStartFirst(other))) {
+        if ((!rank.isDeparting() && updatesStartFirst(task))
+                || (!otherRank.isDeparting() && updatesStartFirst(other))) {
             return false;
         }
-        if ((rank.isDeparting() && sharedBeforeDeparture(other, task)) || (otherRank.isDeparting() && sharedBeforeDeparture(task, other))) {
+        if ((rank.isDeparting() && sharedBeforeDeparture(other, task))
+                || (otherRank.isDeparting() && sharedBeforeDeparture(task, other))) {
             return false;
         }
         if (rank == Rank.REMOVED || otherRank == Rank.REMOVED) {

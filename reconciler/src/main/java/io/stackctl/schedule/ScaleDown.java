@@ -21,8 +21,8 @@ public final class ScaleDown {
     /** Sorts the slots so that those to keep come first. */
     public static List<Place> keepFirst(List<Place> places) {
         var runningFirst = new ArrayList<>(places);
-        runningFirst.sort(
-                Comparator.<Place, Boolean>comparing(place -> !hasRunningTask(place)).thenComparing(Place::slot));
+        runningFirst.sort(Comparator.<Place, Boolean>comparing(place -> !hasRunningTask(place))
+                .thenComparing(Place::slot));
         var onNode = new TreeMap<NodeId, Integer>();
         var ranked = new ArrayList<Ranked>();
         for (var place : runningFirst) {
@@ -50,7 +50,8 @@ public final class ScaleDown {
      */
     private static Optional<NodeId> node(Place place) {
         var staying = place.staying();
-        var current = runningTask(place).or(() -> staying.size() == 1 ? Optional.of(staying.getFirst()) : Optional.empty());
+        var current =
+                runningTask(place).or(() -> staying.size() == 1 ? Optional.of(staying.getFirst()) : Optional.empty());
         return current.flatMap(Task::node);
     }
 }

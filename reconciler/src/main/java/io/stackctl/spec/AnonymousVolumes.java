@@ -66,7 +66,9 @@ public final class AnonymousVolumes {
                     Optional.empty(), path, false, false, Optional.empty(), Immutable.emptyMap(), Optional.empty()));
         }
         mounts.replaceAll(mount ->
-                mount instanceof MountSpec.Volume volume && volume.name().isEmpty() ? withGeneratedName(spec, volume) : mount);
+                mount instanceof MountSpec.Volume volume && volume.name().isEmpty()
+                        ? withGeneratedName(spec, volume)
+                        : mount);
         return mounts;
     }
 

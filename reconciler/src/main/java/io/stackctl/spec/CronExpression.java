@@ -113,7 +113,8 @@ public final class CronExpression {
     private boolean matches(LocalDate date) {
         boolean dayOfMonth = has(daysOfMonth, date.getDayOfMonth());
         boolean dayOfWeek = has(daysOfWeek, date.getDayOfWeek().getValue() % 7);
-        return has(months, date.getMonthValue()) && (matchesEitherDayField ? dayOfMonth || dayOfWeek : dayOfMonth && dayOfWeek);
+        return has(months, date.getMonthValue())
+                && (matchesEitherDayField ? dayOfMonth || dayOfWeek : dayOfMonth && dayOfWeek);
     }
 
     private Stream<Instant> runs(LocalDate date, ZoneRules rules) {

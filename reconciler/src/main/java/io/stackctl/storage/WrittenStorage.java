@@ -44,11 +44,12 @@ public record WrittenStorage(String name, boolean local) {
         }
         if (mount instanceof MountSpec.Bind bind
                 && !SYSTEM_PATHS.matcher(bind.source()).matches()) {
-            return Optional.of(
-                    new WrittenStorage(expandPlaceholders(bind.source(), spec, slot).replaceAll("/$", ""), true));
+            return Optional.of(new WrittenStorage(
+                    expandPlaceholders(bind.source(), spec, slot).replaceAll("/$", ""), true));
         }
         return mount instanceof MountSpec.Volume volume && volume.name().isPresent()
-                ? Optional.of(new WrittenStorage(expandPlaceholders(volume.name().get(), spec, slot), volume.onNodeDisk()))
+                ? Optional.of(
+                        new WrittenStorage(expandPlaceholders(volume.name().get(), spec, slot), volume.onNodeDisk()))
                 : Optional.empty();
     }
 

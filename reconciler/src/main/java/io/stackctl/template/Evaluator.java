@@ -265,7 +265,8 @@ final class Evaluator {
                 }
                 yield entries.getOrDefault(name, Value.nothing());
             }
-            case Value.Absent(Shape.Struct shape) -> omittedFieldValue(receiver, Immutable.sorted(List.<String>of()), shape, name);
+            case Value.Absent(Shape.Struct shape) ->
+                omittedFieldValue(receiver, Immutable.sorted(List.<String>of()), shape, name);
             case Value.Nothing _ -> Value.nothing();
             case Value.Text _,
                     Value.Whole _,

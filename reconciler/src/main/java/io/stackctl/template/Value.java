@@ -128,7 +128,8 @@ public sealed interface Value {
             case Struct(var fields, var _) ->
                 "{"
                         + String.join(
-                                " ", fields.values().stream().map(Value::nestedText).toList()) + "}";
+                                " ",
+                                fields.values().stream().map(Value::nestedText).toList()) + "}";
             case Method _ -> "<method>";
             case Absent(var shape) ->
                 shape instanceof Shape.Struct ? "<nil>" : present().text();

@@ -105,7 +105,8 @@ final class Assignments {
                 .toList();
     }
 
-    private static <T> Optional<T> matchingVersion(List<T> stored, Function<T, String> version, FileReference reference) {
+    private static <T> Optional<T> matchingVersion(
+            List<T> stored, Function<T, String> version, FileReference reference) {
         return stored.stream()
                 .filter(item -> reference
                         .version()

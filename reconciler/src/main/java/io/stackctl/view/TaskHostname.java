@@ -36,7 +36,9 @@ final class TaskHostname {
                 .hostname()
                 .filter(_ -> !isOneOff(spec))
                 .flatMap(text -> text.contains("{{")
-                        ? task.node().flatMap(state.nodes()::get).flatMap(node -> expandTemplate(text, task, spec, node))
+                        ? task.node()
+                                .flatMap(state.nodes()::get)
+                                .flatMap(node -> expandTemplate(text, task, spec, node))
                         : Optional.of(text))
                 // Skip names that contain '/', which DnsZone uses for stack-scoped names.
                 .filter(name -> !name.isEmpty()

@@ -156,8 +156,8 @@ final class GroupLocation {
                     .filter(task -> !member.dependent() || usesHostResources(spec) || mayHaveUnrecordedData(task))
                     .flatMap(task -> task.node().flatMap(state.nodes()::get).stream())
                     .filter(allowed)
-                    .forEach(node -> pins.add(
-                            new NodePin(member.name(), new TreeSet<>(List.of(node.id())), Optional.empty())));
+                    .forEach(node ->
+                            pins.add(new NodePin(member.name(), new TreeSet<>(List.of(node.id())), Optional.empty())));
         }
         return pins.stream();
     }

@@ -35,7 +35,8 @@ record ServiceGroup(List<Member> members) {
     static Optional<ServiceGroup> of(ClusterState state, VolumeIndex index, ServiceSpec spec) {
         // A pre-deploy job uses the group of the new spec, whose rollout waits for the job.
         return RunOnce.source(spec)
-                .map(source -> memberAwaitingPreDeploy(state, spec, source).or(() -> currentMember(state, index, spec, source)))
+                .map(source -> memberAwaitingPreDeploy(state, spec, source)
+                        .or(() -> currentMember(state, index, spec, source)))
                 .orElseGet(() -> currentMember(state, index, spec, spec.name()))
                 .filter(first -> Colocation.hasPeers(first.spec())
                         && !first.spec().mode().onEachNode())

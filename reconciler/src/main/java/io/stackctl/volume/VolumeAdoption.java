@@ -47,8 +47,11 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             if (mount.readOnly()) {
                 return 0;
             }
-            boolean hasCopyPerReplica = !mount.shared() && VolumeNames.of(spec, mount).size() == 1;
-            return hasCopyPerReplica && spec.mode() instanceof Mode.Replicated(int replicas) ? Math.max(1, replicas) : 1;
+            boolean hasCopyPerReplica =
+                    !mount.shared() && VolumeNames.of(spec, mount).size() == 1;
+            return hasCopyPerReplica && spec.mode() instanceof Mode.Replicated(int replicas)
+                    ? Math.max(1, replicas)
+                    : 1;
         }
 
         boolean external() {
@@ -161,7 +164,8 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                 SortedSet<NodeId> allowed) {
             var usable = new TreeSet<>(withData);
             usable.retainAll(allowed);
-            int writableCopies = uses.stream().mapToInt(VolumeUse::writableCopyCount).max().orElse(0);
+            int writableCopies =
+                    uses.stream().mapToInt(VolumeUse::writableCopyCount).max().orElse(0);
             var prefix = "volume " + volume.name() + " already has data on " + VolumeReasons.names(state, withData);
             if (writableCopies == 0 && usable.equals(allowed)) {
                 // The volume has data on every node that may read it, so it does not restrict placement.
@@ -179,7 +183,9 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                 notes.add(prefix + "; its tasks use the copy on " + VolumeReasons.names(state, usable)
                         + ", because placement constraints exclude the others");
             } else if (!usable.isEmpty()
-                    && (writableCopies == 0 || writableCopies >= usable.size() || eachServiceHasOneNode(uses, usable))) {
+                    && (writableCopies == 0
+                            || writableCopies >= usable.size()
+                            || eachServiceHasOneNode(uses, usable))) {
                 adopt(volume, usable);
                 notes.add(prefix + "; its tasks use the separate copies on " + VolumeReasons.names(state, usable));
             } else {

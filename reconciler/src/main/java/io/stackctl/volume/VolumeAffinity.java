@@ -94,7 +94,8 @@ public final class VolumeAffinity {
     }
 
     private Nodes nodesForUnclaimedSlot() {
-        var needed = locatedVolumes.stream().filter(volume -> !getsOwnCopy(volume)).toList();
+        var needed =
+                locatedVolumes.stream().filter(volume -> !getsOwnCopy(volume)).toList();
         if (needed.isEmpty()) {
             return locatedVolumes.isEmpty() ? nodesForNewVolumes() : new Nodes.Any();
         }
@@ -116,7 +117,9 @@ public final class VolumeAffinity {
                     .filter(node -> nodesWithData.contains(node))
                     .ifPresent(node -> nodesSharedWithOtherServices.add(node));
         }
-        int maxPerNode = nodesSharedWithOtherServices.isEmpty() && hasWritableMount() && !replicasShareData() ? 1 : replicasPerNode();
+        int maxPerNode = nodesSharedWithOtherServices.isEmpty() && hasWritableMount() && !replicasShareData()
+                ? 1
+                : replicasPerNode();
         narrow(nodesWithData, node -> nodesSharedWithOtherServices.contains(node));
         nodesWithData.removeIf(node -> otherReplicas.getOrDefault(node, 0) >= maxPerNode || !allows(node));
         if (nodesWithData.isEmpty()) {
@@ -135,8 +138,9 @@ public final class VolumeAffinity {
     private Optional<NodeId> inheritedNode(LocalVolume volume) {
         return volume.claims()
                 .keys()
-                .filter(other ->
-                        other.slot() == claim.slot() && !isThisService(other.service()) && !index.isRetained(other.service()))
+                .filter(other -> other.slot() == claim.slot()
+                        && !isThisService(other.service())
+                        && !index.isRetained(other.service()))
                 .max(Comparator.comparing(
                         other -> index.service(other.service()).isPresent()))
                 .flatMap(volume.claims()::get);
@@ -206,7 +210,8 @@ public final class VolumeAffinity {
         if (!commonNodes(needed.stream().map(LocalVolume::name).toList()).isEmpty()) {
             return new Nodes.Split(needed);
         }
-        return new Nodes.Only(nodesWithData(needed.getFirst()), needed.getFirst().name());
+        return new Nodes.Only(
+                nodesWithData(needed.getFirst()), needed.getFirst().name());
     }
 
     private SortedSet<NodeId> commonNodes(Collection<String> volumes) {
@@ -245,7 +250,10 @@ public final class VolumeAffinity {
      */
     private Optional<NodeId> claimedNode(LocalVolume volume) {
         var ownClaim = RunOnce.source(spec).isPresent()
-                ? volume.claims().keys().filter(other -> isThisService(other.service())).findFirst()
+                ? volume.claims()
+                        .keys()
+                        .filter(other -> isThisService(other.service()))
+                        .findFirst()
                 : Optional.of(claim).filter(_ -> !VolumeMount.isOneOff(spec));
         return ownClaim.flatMap(volume.claims()::get).filter(node -> !VolumeRecords.failsOver(state, node));
     }

@@ -28,8 +28,8 @@ public final class VolumeNames {
     private static List<String> names(
             ServiceSpec spec, List<MountSpec> mounts, Function<ServiceSpec, List<VolumeMount>> expand) {
         // Convert anonymous volumes to named ones first, so that the volumes of the image are not added again.
-        var filtered =
-                AnonymousVolumes.withNamedVolumes(spec).withContainer(spec.container().withMounts(mounts));
+        var filtered = AnonymousVolumes.withNamedVolumes(spec)
+                .withContainer(spec.container().withMounts(mounts));
         return expand.apply(filtered).stream().map(VolumeMount::name).toList();
     }
 }

@@ -325,8 +325,8 @@ public final class VolumeOperations {
 
     private static Outcome.Refused refuseAsBusy(ClusterState state, LocalVolume volume) {
         if (volume.transfer().isEmpty()) {
-            return refused(
-                    VolumeReasons.restoreInProgress(volume.name(), volume.restores().getFirst()));
+            return refused(VolumeReasons.restoreInProgress(
+                    volume.name(), volume.restores().getFirst()));
         }
         return refused(VolumeReasons.transferInProgress(
                                 state, volume.name(), volume.transfer().orElseThrow())

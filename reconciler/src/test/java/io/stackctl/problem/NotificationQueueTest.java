@@ -26,8 +26,8 @@ class NotificationQueueTest {
     }
 
     private void attempt(Optional<NotificationQueue.Failure> failure) {
-        webhook =
-                NotificationQueue.recordAttempt(webhook, webhook.queue().getFirst().id(), failure, Instant.EPOCH);
+        webhook = NotificationQueue.recordAttempt(
+                webhook, webhook.queue().getFirst().id(), failure, Instant.EPOCH);
     }
 
     private List<Webhook.Notification> deliverAll(Problems problems) {

@@ -44,7 +44,8 @@ class AnonymousVolumesTest {
         var spec = service(
                 volume(Optional.of("shop_data"), "/var/lib"), new MountSpec.Tmpfs("/run/", false, 0, Optional.empty()));
 
-        assertThat(AnonymousVolumes.unmountedImagePaths(spec, List.of("/var/lib", "/var/lib/mysql/", "/run", "/{{x", "/")))
+        assertThat(AnonymousVolumes.unmountedImagePaths(
+                        spec, List.of("/var/lib", "/var/lib/mysql/", "/run", "/{{x", "/")))
                 .containsExactly("/var/lib/mysql");
     }
 

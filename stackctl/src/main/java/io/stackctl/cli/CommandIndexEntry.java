@@ -51,7 +51,8 @@ record CommandIndexEntry(int nameArgumentCount, Optional<String> type, List<Part
         try (var lines = Files.newBufferedReader(indexFile)) {
             for (var next = lines.readLine(); next != null; next = lines.readLine()) {
                 // A cheap check skips most lines, which belong to other commands.
-                int nameArgumentCount = next.startsWith("\t") || !next.contains(arguments[0]) ? 0 : matchLength(next, arguments);
+                int nameArgumentCount =
+                        next.startsWith("\t") || !next.contains(arguments[0]) ? 0 : matchLength(next, arguments);
                 if (nameArgumentCount > 0) {
                     return read(nameArgumentCount, lines);
                 }

@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.SpecCustomizer;
 import java.io.IOException;
@@ -56,7 +56,8 @@ final class CommandIndexWriter {
     public static void main(String[] arguments) throws IOException {
         var lines = new ArrayList<String>();
         for (var commandPath : commands()) {
-            var branch = CommandTree.findCommand(commandPath.toArray(String[]::new)).orElseThrow();
+            var branch =
+                    CommandTree.findCommand(commandPath.toArray(String[]::new)).orElseThrow();
             lines.add(names(commandPath, branch));
             entryLines(commandPath, branch).forEach(part -> lines.add("\t" + part));
         }

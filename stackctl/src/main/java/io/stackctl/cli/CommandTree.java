@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.HelpOption;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.SpecCustomizer;

@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.Help;
 import io.stackctl.cli.framework.TerminalWidth;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.stackctl.cli;
 
 import io.stackctl.cli.flags.Flag;
 import io.stackctl.cli.flags.ServiceFlags;
-import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandCategory;
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.HelpText;
 import java.util.ArrayList;
 import java.util.List;

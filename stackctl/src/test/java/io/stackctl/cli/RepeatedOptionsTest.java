@@ -2,8 +2,8 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandTreeNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

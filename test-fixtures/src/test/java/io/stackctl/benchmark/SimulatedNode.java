@@ -129,7 +129,8 @@ final class SimulatedNode implements AutoCloseable {
         // An agent greets in the oldest format, and describes itself fully once it knows the cluster's format.
         send(
                 session,
-                FieldFormats.withoutNewerFields(AgentMessage.newBuilder().setHello(hello).build(), 1));
+                FieldFormats.withoutNewerFields(
+                        AgentMessage.newBuilder().setHello(hello).build(), 1));
         var heartbeats = Thread.ofVirtual().start(() -> beat(session));
         try {
             for (var message = session.receive(); message.isPresent(); message = session.receive()) {

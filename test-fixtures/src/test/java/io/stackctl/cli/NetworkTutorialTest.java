@@ -179,7 +179,8 @@ class NetworkTutorialTest {
         assertThat(good("network ls -f dangling=true --format {{.Name}}")).isEqualTo("idle\nunused\n");
         assertThat(good("network prune")).endsWith("Are you sure you want to continue? [y/N] ");
         assertThat(good("network prune -f --filter UNTIL=1")).isEmpty();
-        assertThat(good("network prune -f --filter until=1 --filter until=9999999999")).isEmpty();
+        assertThat(good("network prune -f --filter until=1 --filter until=9999999999"))
+                .isEmpty();
         assertThat(good("network prune -f --filter label!=keep")).isEqualTo("Deleted Networks:\nunused\n\n");
         assertThat(good("network prune -f")).isEqualTo("Deleted Networks:\nidle\n\n");
         assertThat(good("network prune -f")).isEmpty();

@@ -50,7 +50,9 @@ final class SharedLab implements BeforeAllCallback, BeforeEachCallback, AfterTes
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        assertThat(context.getTags()).as("the tags of a class that uses the shared lab").contains(TAG);
+        assertThat(context.getTags())
+                .as("the tags of a class that uses the shared lab")
+                .contains(TAG);
         holder = context.getRoot()
                 .getStore(ExtensionContext.Namespace.GLOBAL)
                 .getOrComputeIfAbsent(Holder.class, _ -> new Holder(), Holder.class);

@@ -125,7 +125,11 @@ final class AgentSession {
     }
 
     void sendHello(
-            int incarnation, String address, Node.Description node, Revision revision, Optional<ResumableState> previous)
+            int incarnation,
+            String address,
+            Node.Description node,
+            Revision revision,
+            Optional<ResumableState> previous)
             throws LinkBroken, InterruptedException {
         resumable = previous;
         sentDescription = Optional.of(node);
@@ -406,8 +410,9 @@ final class AgentSession {
         }
         // The sync error is added here, because its cause may also block the thread that builds the node description.
         var current = description.map(known -> known.withSyncError(applier.syncError()));
-        var conditionReport =
-                maxLogFormat < NodeCondition.FORMAT ? Optional.<ConditionReport>empty() : Optional.of(conditions.report());
+        var conditionReport = maxLogFormat < NodeCondition.FORMAT
+                ? Optional.<ConditionReport>empty()
+                : Optional.of(conditions.report());
         if (current.isPresent() && !(current.equals(sentDescription) && conditionReport.equals(reportedConditions))) {
             sentDescription = current;
             reportedConditions = conditionReport;

@@ -12,7 +12,8 @@ import java.util.function.Supplier;
  */
 /** Tracks how long the node was disconnected from the managers before each session. */
 public final class DisconnectionTracker {
-    private static final int OUTAGE_THRESHOLD_HEARTBEATS = Limits.HEARTBEATS_PER_DOWN_TIMEOUT - Limits.MAX_MISSED_HEARTBEATS;
+    private static final int OUTAGE_THRESHOLD_HEARTBEATS =
+            Limits.HEARTBEATS_PER_DOWN_TIMEOUT - Limits.MAX_MISSED_HEARTBEATS;
 
     private final Supplier<Duration> clock;
     private Optional<Duration> lastContact = Optional.empty();

@@ -310,7 +310,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /** {@code unknownTasksAreNew} means that tasks unknown to the worker have never run on this node. */
-    private void updateRunners(NodePicture nodeState, Map<TaskKey, Status> recorded, boolean confirmed, boolean unknownTasksAreNew) {
+    private void updateRunners(
+            NodePicture nodeState, Map<TaskKey, Status> recorded, boolean confirmed, boolean unknownTasksAreNew) {
         if (closed) {
             return;
         }
@@ -338,7 +339,11 @@ public final class Worker implements AutoCloseable {
     private void start(TaskAssignment task, Optional<Status> recorded, boolean confirmed, boolean unknownTasksAreNew) {
         var key = task.key();
         var runner = new TaskRunner(
-                context, new Instructions(task, confirmed, false), recorded, unknownTasksAreNew, () -> runnerFinished(key));
+                context,
+                new Instructions(task, confirmed, false),
+                recorded,
+                unknownTasksAreNew,
+                () -> runnerFinished(key));
         var thread = Thread.ofVirtual().name("task-" + key.task()).unstarted(runner);
         runners.put(key, new RunnerThread(runner, thread));
         byTask.put(key.task().value(), key);

@@ -234,8 +234,9 @@ public final class ControlPlane implements AutoCloseable {
                 withAuthorizationAndForwarding(backups),
                 withAuthorizationAndForwarding(events),
                 agents);
-        var imageServices =
-                images.stream().flatMap(storage -> Stream.of(withAuthorizationAndForwarding(storage.forClients()), storage.forAgents()));
+        var imageServices = images.stream()
+                .flatMap(storage ->
+                        Stream.of(withAuthorizationAndForwarding(storage.forClients()), storage.forAgents()));
         return Stream.concat(coreServices.stream(), imageServices).toList();
     }
 

@@ -5,8 +5,8 @@ import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Vxlan;
 import io.stackctl.node.dataplane.ingress.PublishedPort;
 import io.stackctl.node.dataplane.rules.BridgeRules;
-import io.stackctl.node.dataplane.rules.Forwarding;
 import io.stackctl.node.dataplane.rules.EngineSubnet;
+import io.stackctl.node.dataplane.rules.Forwarding;
 import io.stackctl.node.dataplane.rules.Ipv6Bridge;
 import io.stackctl.node.dataplane.rules.Ipv6Port;
 import io.stackctl.node.dataplane.rules.Ipv6Rules;
@@ -45,7 +45,8 @@ final class FirewallRuleBuilder {
      * @param resolverPort the port on which the node's resolver listens
      * @param forwarding which forwarded packets the engine's firewall allows
      */
-    NodeRules ipv4(SortedSet<EngineSubnet> engineSubnets, int resolverPort, List<PortRules> ports, Forwarding forwarding) {
+    NodeRules ipv4(
+            SortedSet<EngineSubnet> engineSubnets, int resolverPort, List<PortRules> ports, Forwarding forwarding) {
         return new NodeRules(
                 nodeState.transit().map(this::overlayPaths),
                 engineSubnets,

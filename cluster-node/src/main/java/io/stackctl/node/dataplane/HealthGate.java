@@ -29,9 +29,12 @@ final class HealthGate {
     List<Ipv4Address> resolveService(String name, List<Ipv4Address> listed) {
         var addresses = new TreeSet<>(listed);
         // Keep addresses without a host entry: virtual IPs have none, and older managers send no host entries.
-        addresses.removeIf(address ->
-                hosts.all().get(address).filter(host -> !isVisibleToClient(host)).isPresent());
-        client.filter(task -> isTasksNameOfOwnService(task, name)).ifPresent(task -> addStartingTasksOfOwnService(task, addresses));
+        addresses.removeIf(address -> hosts.all()
+                .get(address)
+                .filter(host -> !isVisibleToClient(host))
+                .isPresent());
+        client.filter(task -> isTasksNameOfOwnService(task, name))
+                .ifPresent(task -> addStartingTasksOfOwnService(task, addresses));
         return List.copyOf(addresses);
     }
 

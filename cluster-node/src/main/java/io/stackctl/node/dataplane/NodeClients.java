@@ -81,7 +81,8 @@ record NodeClients(
      * Whether {@code task} rather than {@code other} owns an address that both have. A task that has ended stays on the
      * node for its logs while a new task reuses its address, which always happens with a fixed address.
      */
-    private static boolean ownsAddressInsteadOf(TaskAssignment task, TaskAssignment other, TaskAddress address, HostIndex index) {
+    private static boolean ownsAddressInsteadOf(
+            TaskAssignment task, TaskAssignment other, TaskAddress address, HostIndex index) {
         return index.zone(address.network())
                 .all()
                 .get(address.address())

@@ -8,9 +8,9 @@ import io.stackctl.node.dataplane.dns.DnsServer;
 import io.stackctl.node.dataplane.ingress.BindFailure;
 import io.stackctl.node.dataplane.ingress.IngressProxy;
 import io.stackctl.node.dataplane.rules.ClientPath;
+import io.stackctl.node.dataplane.rules.EngineSubnets;
 import io.stackctl.node.dataplane.rules.Firewall;
 import io.stackctl.node.dataplane.rules.Forwarding;
-import io.stackctl.node.dataplane.rules.EngineSubnets;
 import io.stackctl.node.dataplane.rules.IncomingFilter;
 import io.stackctl.node.dataplane.rules.Ipv6Port;
 import io.stackctl.node.dataplane.tunnel.Inet;
@@ -118,7 +118,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         return firewall.isAvailable()
                 ? tunnels.describe()
                         .map(path -> path.with(
-                                (firewallRoutesClients() ? ClientPath.NFTABLES : ClientPath.PROXY).text(), incomingFilter()))
+                                (firewallRoutesClients() ? ClientPath.NFTABLES : ClientPath.PROXY).text(),
+                                incomingFilter()))
                 : Optional.empty();
     }
 

@@ -226,7 +226,8 @@ final class ServedPorts {
                 .flatMap(number -> publishedPort(port.hostAddress(), number, port.protocol()));
     }
 
-    private static Optional<PublishedPort> publishedPort(Optional<String> host, int number, PortSpec.Protocol transport) {
+    private static Optional<PublishedPort> publishedPort(
+            Optional<String> host, int number, PortSpec.Protocol transport) {
         var address = host.flatMap(ServedPorts::parseAddress);
         return address.isPresent() == host.isPresent()
                 ? protocol(transport).map(protocol -> new PublishedPort(address, number, protocol))
@@ -298,7 +299,8 @@ final class ServedPorts {
     }
 
     private GatewayRank rank(NetworkId network) {
-        return gatewayRanks.apply(network)
+        return gatewayRanks
+                .apply(network)
                 .or(() -> Optional.ofNullable(nodeState.networks().get(network)).map(GatewayRank::expected))
                 .orElseGet(() -> new GatewayRank(false, false, network.value()));
     }

@@ -35,8 +35,8 @@ final class StartingRoutes {
                         targets.computeIfAbsent(vip, _ -> new ArrayList<>()).add(address)));
         var routes = Table.<Ipv4Address, StartingTasks<Ipv4Address>>empty();
         for (var entry : targets.entrySet()) {
-            var clients =
-                    sameStackClients(network, starting.get(entry.getValue().getFirst()).orElseThrow());
+            var clients = sameStackClients(
+                    network, starting.get(entry.getValue().getFirst()).orElseThrow());
             if (!clients.isEmpty()) {
                 routes = routes.with(entry.getKey(), new StartingTasks<>(clients, entry.getValue()));
             }

@@ -26,7 +26,8 @@ public interface EngineVolumes {
     }
 
     /** A container that mounts a volume. {@code running} includes paused and restarting containers. */
-    record MountingContainer(String id, String name, boolean isTask, boolean running, boolean ended, boolean readWrite) {}
+    record MountingContainer(
+            String id, String name, boolean isTask, boolean running, boolean ended, boolean readWrite) {}
 
     /** All volumes but the anonymous ones. */
     List<Volume> list() throws RuntimeFailure;

@@ -53,7 +53,8 @@ public final class RemoteEngineApi {
      *
      * @param root the root certificate that it chains to
      */
-    private record ServerCertificate(DockerApiGate gate, DockerApiServerSubject subject, String root, Instant renewAt) {}
+    private record ServerCertificate(
+            DockerApiGate gate, DockerApiServerSubject subject, String root, Instant renewAt) {}
 
     private RemoteEngineApi(DockerApiAddress address, Membership member, ControlPlane manager, EngineApi api) {
         this.address = address;

@@ -32,7 +32,8 @@ public final class ResponseFieldFilter implements ServerInterceptor {
             public void sendMessage(R response) {
                 super.sendMessage(
                         response instanceof Message message
-                                ? (R) FieldFormats.withoutNewerFields(DataLossWarnings.addTo(message, clientFormat), clientFormat)
+                                ? (R) FieldFormats.withoutNewerFields(
+                                        DataLossWarnings.addTo(message, clientFormat), clientFormat)
                                 : response);
             }
         };

@@ -32,7 +32,8 @@ public final class ClusterRestore {
         this.config = config;
     }
 
-    public record RestoreResult(NodeIdentity identity, BackupLabel label, RestoredState cluster, List<String> warnings) {}
+    public record RestoreResult(
+            NodeIdentity identity, BackupLabel label, RestoredState cluster, List<String> warnings) {}
 
     /** The host must not belong to a cluster. A failed restore leaves nothing behind. */
     public RestoreResult run(Path backup, RestoreOptionsMessage options)
@@ -77,7 +78,8 @@ public final class ClusterRestore {
             var cluster = RestoredState.of(
                     content.state(), requestedNode, label.manager(), address.toString(), Instant.now());
             if (recovery.isPresent()) {
-                cluster = cluster.onNewHost(new NodeId(new RandomIds().next()), recovery.get()::keepsNode, Instant.now());
+                cluster =
+                        cluster.onNewHost(new NodeId(new RandomIds().next()), recovery.get()::keepsNode, Instant.now());
             }
             var self = cluster.self();
             var identity = new NodeIdentity(label.cluster(), self.id(), self.incarnation(), listenAddress, address);
@@ -133,7 +135,8 @@ public final class ClusterRestore {
         }
     }
 
-    private static PeerAddress address(RestoreOptionsMessage options, PeerAddress listenAddress) throws StatusException {
+    private static PeerAddress address(RestoreOptionsMessage options, PeerAddress listenAddress)
+            throws StatusException {
         try {
             return HostAddresses.resolveAdvertiseAddress(options.getAdvertiseAddress(), listenAddress);
         } catch (HostAddresses.InvalidAddressException failure) {

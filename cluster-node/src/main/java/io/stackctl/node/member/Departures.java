@@ -69,7 +69,8 @@ public final class Departures implements AutoCloseable {
 
     /** Returns a message if the node was removed or its cleanup is incomplete. */
     public Optional<String> problem() {
-        return formerNode.filter(node -> node.wasRemoved() || !leftovers.isEmpty())
+        return formerNode
+                .filter(node -> node.wasRemoved() || !leftovers.isEmpty())
                 .map(node ->
                         node.message() + (leftovers.isEmpty() ? "" : " Cleanup is incomplete: " + text(leftovers)));
     }
@@ -111,7 +112,8 @@ public final class Departures implements AutoCloseable {
         }
         var warnings = leftovers.isEmpty()
                 ? List.<String>of()
-                : List.of(text(leftovers) + ". Cleanup was skipped; finish it manually: " + node.manualCleanupCommand());
+                : List.of(
+                        text(leftovers) + ". Cleanup was skipped; finish it manually: " + node.manualCleanupCommand());
         end(node);
         return warnings;
     }

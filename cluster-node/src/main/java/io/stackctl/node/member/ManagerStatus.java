@@ -23,7 +23,8 @@ final class ManagerStatus {
         state.trust()
                 .ifPresent(trust -> reply.setAutolock(trust.unlockKey().isPresent())
                         .setRotatingRoot(trust.rotation().isPresent()));
-        reply.setClusterCreatedAt(TimeUnit.SECONDS.toNanos(ClusterDescription.createdAt(state).getEpochSecond()));
+        reply.setClusterCreatedAt(
+                TimeUnit.SECONDS.toNanos(ClusterDescription.createdAt(state).getEpochSecond()));
         try {
             reply.setCluster(ClusterDescription.of(state));
         } catch (StatusException uninitialized) {

@@ -185,7 +185,10 @@ public final class Membership implements AutoCloseable {
                 hasManagerRole(savedCredentials) ? Optional.of(dial.get()) : Optional.empty(),
                 certificate::membershipReceived);
         // A node without a firewall takes no part in overlay networks, so it has nothing to wait for.
-        this.connectivityCheck = new JoinConnectivityCheck(identity.node(), managers, () -> firewall.isAvailable() ? tunnels.hasRemoteHosts() : Optional.of(false));
+        this.connectivityCheck = new JoinConnectivityCheck(
+                identity.node(),
+                managers,
+                () -> firewall.isAvailable() ? tunnels.hasRemoteHosts() : Optional.of(false));
         this.agent = new Agent(
                 new Agent.Settings(
                         owner,

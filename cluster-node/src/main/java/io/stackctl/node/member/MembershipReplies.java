@@ -52,8 +52,8 @@ public final class MembershipReplies {
                 .setNodeId(identity.node().value())
                 .setLabel(BackupMessages.label(restored.label()))
                 .addAllWarnings(restored.warnings())
-                .addAllDropped(
-                        names(restored.cluster().removedNodes(), restored.cluster().state()))
+                .addAllDropped(names(
+                        restored.cluster().removedNodes(), restored.cluster().state()))
                 .setWorkerToken(workerToken(restored.cluster().state()))
                 .setAddress(identity.address().toString())
                 .setUnlockKey(UnlockKeys.of(restored.cluster().state())

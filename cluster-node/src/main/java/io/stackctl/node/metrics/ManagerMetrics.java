@@ -14,7 +14,10 @@ final class ManagerMetrics {
                 .gauge("state_revision", "Revision of the cluster state on this manager.", (double)
                         manager.state().revision().value())
                 .gauge("control_queue", "Number of messages queued for the control loop.", manager.queued())
-                .durations("control_turn_seconds", "Duration of one iteration of the control loop.", manager.iterationTimes())
+                .durations(
+                        "control_turn_seconds",
+                        "Duration of one iteration of the control loop.",
+                        manager.iterationTimes())
                 .durations(
                         "log_write_seconds",
                         "Time until a quorum of managers has written a change to disk.",

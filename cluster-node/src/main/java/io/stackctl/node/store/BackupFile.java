@@ -47,7 +47,8 @@ public final class BackupFile {
                 .bytes();
         var output = new DataOutputStream(new BufferedOutputStream(stream));
         output.write(header);
-        new StateParts(cipher, BackupHeader.headerDigest(header)).write(output, new SnapshotFile.Snapshot(state, NO_INDEX));
+        new StateParts(cipher, BackupHeader.headerDigest(header))
+                .write(output, new SnapshotFile.Snapshot(state, NO_INDEX));
         output.flush();
     }
 

@@ -9,8 +9,8 @@ import javax.crypto.spec.PBEKeySpec;
 public record Passphrase(String text) {
     public Passphrase {
         if (text.length() < DisasterRecoveryLimits.MIN_PASSPHRASE_LENGTH) {
-            throw new IllegalArgumentException(
-                    "the passphrase must have at least " + DisasterRecoveryLimits.MIN_PASSPHRASE_LENGTH + " characters");
+            throw new IllegalArgumentException("the passphrase must have at least "
+                    + DisasterRecoveryLimits.MIN_PASSPHRASE_LENGTH + " characters");
         }
         if (text.length() > DisasterRecoveryLimits.MAX_PASSPHRASE_LENGTH) {
             throw new IllegalArgumentException(

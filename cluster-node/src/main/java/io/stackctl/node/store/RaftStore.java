@@ -131,7 +131,8 @@ public final class RaftStore implements Store {
     }
 
     /** Returns the store of a manager that joins, or joined, a cluster. It waits until the leader makes it a voter. */
-    public static RaftStore forJoiningManager(Path directory, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
+    public static RaftStore forJoiningManager(
+            Path directory, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
         var settings = new Settings(directory, self, List.of(), channels, SnapshotRule.DEFAULT, Sync.ALL);
         return new RaftStore(settings, Optional.of(keys), fatal);
     }

@@ -88,7 +88,9 @@ public final class ExternalAuthority implements Issuer {
      * ({@code signingRoot}). Both are PEM; nothing is compared if either is empty.
      */
     public static void check(String url, String root, String signingRoot) throws TrustException {
-        if (!root.isEmpty() && !signingRoot.isEmpty() && !Pem.certificates(root).equals(Pem.certificates(signingRoot))) {
+        if (!root.isEmpty()
+                && !signingRoot.isEmpty()
+                && !Pem.certificates(root).equals(Pem.certificates(signingRoot))) {
             throw new TrustException("the cacert= of external CA " + url
                     + " differs from the root certificate that it would sign for. To make it the swarm's root, run: "
                     + "swarm ca --rotate --ca-cert FILE --external-ca ...");
@@ -112,7 +114,8 @@ public final class ExternalAuthority implements Issuer {
     }
 
     @Override
-    public String issue(byte[] request, CertificateHolder holder, Duration validity, Instant now) throws TrustException {
+    public String issue(byte[] request, CertificateHolder holder, Duration validity, Instant now)
+            throws TrustException {
         Authority.verifiedPublicKey(request);
         var body = JSON.createObjectNode();
         holder.subjectAlternativeNames().forEach(body.putArray("hosts")::add);

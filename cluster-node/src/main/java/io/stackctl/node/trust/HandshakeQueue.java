@@ -108,7 +108,8 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
         var done = new CompletableFuture<Void>();
         var address = Optional.ofNullable(connection.remoteAddress());
         address.ifPresent(from -> running.put(from, done));
-        var timeout = context.executor().schedule(() -> done.complete(null), permitTimeout.toNanos(), TimeUnit.NANOSECONDS);
+        var timeout =
+                context.executor().schedule(() -> done.complete(null), permitTimeout.toNanos(), TimeUnit.NANOSECONDS);
         var _ = done.thenRunAsync(
                 () -> {
                     timeout.cancel(false);

@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
  * @param proof the signature over the signing request, made with the expired certificate's key
  */
 public record Readmission(String chain, Bytes proof) {
-    private static final byte[] SIGNATURE_PREFIX = "stackctl: another certificate for ".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] SIGNATURE_PREFIX =
+            "stackctl: another certificate for ".getBytes(StandardCharsets.US_ASCII);
 
     static Readmission of(NodeCertificate expired, byte[] signingRequest) {
         return new Readmission(expired.chainAsPem(), Bytes.of(sign(expired.key(), signingRequest)));

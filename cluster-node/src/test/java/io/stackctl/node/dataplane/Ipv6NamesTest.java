@@ -141,6 +141,7 @@ class Ipv6NamesTest {
         assertThat(names.reverseLookup("shop", InetAddress.ofLiteral("fd00:7::a01:1")))
                 .isEqualTo(names.reverseLookup("shop", InetAddress.ofLiteral("10.1.0.1")))
                 .isPresent();
-        assertThat(names.reverseLookup("shop", InetAddress.ofLiteral("fd00:8::a01:1"))).isEmpty();
+        assertThat(names.reverseLookup("shop", InetAddress.ofLiteral("fd00:8::a01:1")))
+                .isEmpty();
     }
 }

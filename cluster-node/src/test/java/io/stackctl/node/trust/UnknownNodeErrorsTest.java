@@ -22,7 +22,8 @@ class UnknownNodeErrorsTest {
                         .getStatus()
                         .getCode())
                 .isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(UnknownNodeErrors.refusalOfForwardedCall(MANAGER, removed)).hasMessageContaining("was removed from swarm");
+        assertThat(UnknownNodeErrors.refusalOfForwardedCall(MANAGER, removed))
+                .hasMessageContaining("was removed from swarm");
     }
 
     @Test

@@ -78,7 +78,8 @@ public final class Colocation {
                 .filter(source -> source.startsWith("/") && !DockerSocket.isEnginePath(source))
                 .map(AnonymousVolumes::normalizePath)
                 .filter(clean -> !(clean.equals("/") && mount.readOnly()))
-                .filter(clean -> NODE_INDEPENDENT_PATHS.stream().noneMatch(common -> (clean + "/").startsWith(common + "/")));
+                .filter(clean ->
+                        NODE_INDEPENDENT_PATHS.stream().noneMatch(common -> (clean + "/").startsWith(common + "/")));
     }
 
     private static String bindMountSource(MountSpec.Driver driver) {

@@ -146,7 +146,9 @@ public final class StoredArchive {
 
     /** The size of the layer at this position. */
     public long size(int layer) {
-        return filesByLayer.get(layer).stream().mapToLong(ArchiveEntry.Regular::size).sum();
+        return filesByLayer.get(layer).stream()
+                .mapToLong(ArchiveEntry.Regular::size)
+                .sum();
     }
 
     /** Produces the layer at this position from the client's files. */
@@ -156,7 +158,8 @@ public final class StoredArchive {
 
     /** Returns the contents of all files, in the order of the manifest. */
     InputStream open(Layers stored) {
-        return new ConcatenatedInputStream(layers.size(), index -> applyCipher(filesByLayer.get(index), stored.open(layers.get(index))));
+        return new ConcatenatedInputStream(
+                layers.size(), index -> applyCipher(filesByLayer.get(index), stored.open(layers.get(index))));
     }
 
     private static InputStream encrypted(List<ArchiveEntry.Regular> files, Sources sources) {

@@ -50,7 +50,8 @@ final class BindClassifier {
      * @param pathMounted whether tasks currently mount the classified path from that volume
      * @param volumeInUse whether tasks currently mount any part of that volume
      */
-    record History(BindSource volumeRoot, boolean boundDirectly, boolean synced, boolean pathMounted, boolean volumeInUse) {}
+    record History(
+            BindSource volumeRoot, boolean boundDirectly, boolean synced, boolean pathMounted, boolean volumeInUse) {}
 
     /**
      * Classifies a path that already has a volume, and decides which files are sent to that volume. Classify nested

@@ -100,7 +100,8 @@ final class BindResolver {
                 .filter(volume ->
                         source.origin() != Origin.ABSOLUTE && source.path().startsWith(volume.path()))
                 .max(Comparator.comparing(BindSource::path));
-        if (volumeRoot.isEmpty() || (bound && (source.hasExplicitBindMode("upload") || source.hasExplicitBindMode("node")))) {
+        if (volumeRoot.isEmpty()
+                || (bound && (source.hasExplicitBindMode("upload") || source.hasExplicitBindMode("node")))) {
             return new Resolved(source, classifier.classify(source), source);
         }
         var volume = volumeRoot.get();
@@ -139,17 +140,19 @@ final class BindResolver {
      */
     private void shareOuterVolume(Resolved bind, SortedMap<Path, Resolved> resolved) {
         var source = bind.source();
-        var files =
-                bind.outcome() instanceof Outcome.Upload(var tree) && source.writable() && !source.hasExplicitBindMode("upload")
-                        ? Optional.of(tree)
-                        : bind.syncedFiles();
+        var files = bind.outcome() instanceof Outcome.Upload(var tree)
+                        && source.writable()
+                        && !source.hasExplicitBindMode("upload")
+                ? Optional.of(tree)
+                : bind.syncedFiles();
         if (files.isPresent() && !existingVolumes.containsKey(bind.volumeRoot().path())) {
             resolved.values().stream()
                     .filter(outer -> outer.outcome() instanceof Outcome.Volume
                             && outer.source().contains(source))
                     .max(Comparator.comparing(outer -> outer.source().path()))
                     .ifPresent(outer -> resolved.put(
-                            source.path(), new Resolved(source, Outcome.Volume.synced(files.get()), outer.volumeRoot())));
+                            source.path(),
+                            new Resolved(source, Outcome.Volume.synced(files.get()), outer.volumeRoot())));
         }
     }
 

@@ -22,7 +22,9 @@ record BindSources(Path directory, Path realDirectory) {
         var mounts = new TreeMap<Path, List<Mount>>(Comparator.reverseOrder());
         file.services().values().stream()
                 .flatMap(service -> service.mounts().stream())
-                .filter(mount -> mount.project().isPresent() && isAbsoluteUnixPath(source(mount)) && isAbsoluteUnixPath(mount.target()))
+                .filter(mount -> mount.project().isPresent()
+                        && isAbsoluteUnixPath(source(mount))
+                        && isAbsoluteUnixPath(mount.target()))
                 .forEach(mount -> mounts.computeIfAbsent(path(source(mount)), _ -> new ArrayList<>())
                         .add(mount));
         var sources = new ArrayList<BindSource>();

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * @param services the stack's current services
  * @param supportsSync whether every manager supports {@link ArchiveConfigs#SYNC_FORMAT}
  */
-public record DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean supportsSync) {
+public record DeployedBinds(
+        Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean supportsSync) {
     public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of(), true);
 
     /**

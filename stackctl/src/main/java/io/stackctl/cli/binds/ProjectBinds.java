@@ -91,7 +91,8 @@ public final class ProjectBinds {
         resolved.putAll(resolver.resolve(bound, diagnostics));
         var ownerBySyncedVolume = new TreeMap<Path, String>();
         for (var bind : resolved.values()) {
-            bind.syncedFiles().ifPresent(_ -> ownerBySyncedVolume.put(bind.volumeRoot().path(), ""));
+            bind.syncedFiles()
+                    .ifPresent(_ -> ownerBySyncedVolume.put(bind.volumeRoot().path(), ""));
         }
         for (var bind : resolved.values()) {
             boolean synced = ownerBySyncedVolume.containsKey(bind.volumeRoot().path());

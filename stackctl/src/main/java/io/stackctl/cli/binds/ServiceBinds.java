@@ -98,8 +98,8 @@ final class ServiceBinds {
             find(mount)
                     .filter(_ -> !mount.readOnly()
                             && !numericId(owner(mount).split(":", -1)[0]).equals(Defaults.FILE_OWNER))
-                    .ifPresent(bind ->
-                            volumesOf(bind).forEach(volumeRoot -> ownerBySyncedVolume.replace(volumeRoot, "", owner(mount))));
+                    .ifPresent(bind -> volumesOf(bind)
+                            .forEach(volumeRoot -> ownerBySyncedVolume.replace(volumeRoot, "", owner(mount))));
         }
     }
 

@@ -15,7 +15,8 @@ final class StackArchives {
     private final SortedMap<String, PackedUpload> packed = new TreeMap<>();
 
     /** The archive of a bound path, and what is needed to pack it again. */
-    record PackedUpload(BindSource source, BoundTree tree, Map<String, Boolean> mountPoints, BoundTree.Archive archive) {}
+    record PackedUpload(
+            BindSource source, BoundTree tree, Map<String, Boolean> mountPoints, BoundTree.Archive archive) {}
 
     /** {@code supportsLargeUploads}: whether every manager supports large uploads. */
     StackArchives(boolean supportsLargeUploads) {
@@ -29,7 +30,8 @@ final class StackArchives {
 
     void add(String config, BindSource source, BoundTree tree, Map<String, Boolean> mountPoints) throws BindProblem {
         if (tree.bytes() > ArchiveLimits.UNPACKED_BYTES) {
-            requireLargeUploads("`" + source.name() + "` is larger than " + (ArchiveLimits.UNPACKED_BYTES >> 20) + " MiB");
+            requireLargeUploads(
+                    "`" + source.name() + "` is larger than " + (ArchiveLimits.UNPACKED_BYTES >> 20) + " MiB");
             packed.put(config, new PackedUpload(source, tree, mountPoints, tree.packLarge(mountPoints)));
         } else {
             packed.put(config, new PackedUpload(source, tree, mountPoints, tree.pack(mountPoints)));

@@ -127,7 +127,8 @@ final class DockerBuilder {
         for (var tag : target.build().tags()) {
             run(target, "push", List.of("push", "--", tag), Map.of(), "");
         }
-        return PUSHED_DIGEST.matcher(run(target, "push", List.of("push", target.image()), Map.of(), ""))
+        return PUSHED_DIGEST
+                .matcher(run(target, "push", List.of("push", target.image()), Map.of(), ""))
                 .results()
                 .reduce((_, last) -> last)
                 .orElseThrow(() -> failure(target, "push", "docker did not report a digest"))

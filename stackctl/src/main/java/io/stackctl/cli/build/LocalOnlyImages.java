@@ -60,7 +60,8 @@ final class LocalOnlyImages {
      * Returns the platforms for which the engine has the image. By default the engine reports the image for the
      * client's platform, but it may have the image for the nodes' platforms as well.
      */
-    private List<Platform> platforms(LocalEngine engine, String image, String defaultPlatform) throws InterruptedException {
+    private List<Platform> platforms(LocalEngine engine, String image, String defaultPlatform)
+            throws InterruptedException {
         var platforms = new ArrayList<>(List.of(NodePlatforms.parse(defaultPlatform)));
         for (var name : nodes.names()) {
             if (!platforms.contains(NodePlatforms.parse(name))) {

@@ -106,7 +106,8 @@ public final class BackupClient {
                 .setMode(BackupCodec.toMessage(mode))
                 .setReplace(replace);
         defaultPolicy.ifPresent(request::setDefaultPolicy);
-        var _ = result(streamingStub().addBackupRepository(request.build()), progress).orElseThrow(BackupClient::unconfirmedError);
+        var _ = result(streamingStub().addBackupRepository(request.build()), progress)
+                .orElseThrow(BackupClient::unconfirmedError);
     }
 
     /** An absent setting keeps its value. An empty string removes the default policy. */
@@ -194,11 +195,13 @@ public final class BackupClient {
                 .setTarget(target)
                 .setRepository(repository)
                 .setClusterState(true);
-        return result(streamingStub().createBackup(request.build()), progress).orElseThrow(BackupClient::unconfirmedError);
+        return result(streamingStub().createBackup(request.build()), progress)
+                .orElseThrow(BackupClient::unconfirmedError);
     }
 
     /** Returns the backup's ID, or empty if the stack has nothing to save. */
-    public Optional<String> createUnlessEmpty(String stack, Progress progress) throws ClusterException, InterruptedException {
+    public Optional<String> createUnlessEmpty(String stack, Progress progress)
+            throws ClusterException, InterruptedException {
         return result(
                 streamingStub()
                         .createBackup(CreateBackupRequest.newBuilder()

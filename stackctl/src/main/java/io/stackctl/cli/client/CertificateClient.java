@@ -101,7 +101,8 @@ public final class CertificateClient {
         return issue(new CertificateRequest(name, lifetime));
     }
 
-    public IssuedCertificate issue(String name, Duration lifetime, Grant grant) throws ClusterException, InterruptedException {
+    public IssuedCertificate issue(String name, Duration lifetime, Grant grant)
+            throws ClusterException, InterruptedException {
         if (grant.isAdmin()) {
             return issue(name, lifetime);
         }
@@ -133,8 +134,7 @@ public final class CertificateClient {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovalResult> revoke(List<String> namesOrIds)
-            throws ClusterException, InterruptedException {
+    public List<Responses.RemovalResult> revoke(List<String> namesOrIds) throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(namesOrIds)

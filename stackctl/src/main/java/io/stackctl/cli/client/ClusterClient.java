@@ -245,7 +245,8 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Rolls a service back to its previous spec. */
-    public Responses.ServiceChangeResult rollbackService(String nameOrId) throws ClusterException, InterruptedException {
+    public Responses.ServiceChangeResult rollbackService(String nameOrId)
+            throws ClusterException, InterruptedException {
         var request = RollbackServiceRequest.newBuilder()
                 .setRequestId(newRequestId())
                 .setNameOrId(nameOrId)

@@ -88,7 +88,8 @@ public final class DisasterRecoveryClient {
             boolean readOnly) {}
 
     /** The result of a recovery. {@code removedManagers} lists the managers that were removed from the cluster. */
-    public record RecoveryResult(String node, String cluster, List<String> removedManagers, SwarmClient.Token workerToken) {}
+    public record RecoveryResult(
+            String node, String cluster, List<String> removedManagers, SwarmClient.Token workerToken) {}
 
     /** Starts a backup, which is streamed as the feed is read. */
     public BackupFeed backup(String passphrase) {

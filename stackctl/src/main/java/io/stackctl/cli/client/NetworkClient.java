@@ -69,8 +69,7 @@ public final class NetworkClient {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovalResult> remove(List<String> namesOrIds)
-            throws ClusterException, InterruptedException {
+    public List<Responses.RemovalResult> remove(List<String> namesOrIds) throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(namesOrIds)

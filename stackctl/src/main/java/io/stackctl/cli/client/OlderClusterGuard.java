@@ -28,7 +28,8 @@ import java.util.Optional;
  */
 final class OlderClusterGuard implements ClientInterceptor {
     /** The name prefixes of read-only calls. */
-    private static final List<String> READ_ONLY_PREFIXES = List.of("List", "Describe", "Await", "Diagnose", "Get", "Inspect");
+    private static final List<String> READ_ONLY_PREFIXES =
+            List.of("List", "Describe", "Await", "Diagnose", "Get", "Inspect");
 
     private volatile boolean upToDate;
 

@@ -126,11 +126,15 @@ public final class Requests {
         }
 
         public DeploySettings withTimeout(Optional<Duration> limit) {
-            return new DeploySettings(plan, onFailure, revisionsToKeep, canary, inheritsPorts, renewAnonymousVolumes, limit);
+            return new DeploySettings(
+                    plan, onFailure, revisionsToKeep, canary, inheritsPorts, renewAnonymousVolumes, limit);
         }
 
         public DeploySettings(
-                String plan, Optional<StackRevision.OnFailure> onFailure, int revisionsToKeep, Optional<CanarySize> canary) {
+                String plan,
+                Optional<StackRevision.OnFailure> onFailure,
+                int revisionsToKeep,
+                Optional<CanarySize> canary) {
             this(plan, onFailure, revisionsToKeep, canary, false);
         }
 

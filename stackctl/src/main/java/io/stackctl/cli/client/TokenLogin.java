@@ -49,7 +49,8 @@ public final class TokenLogin {
     }
 
     /** {@code rule} names the trust rule to use, or is empty to let the manager choose one. */
-    public static CertificateClient.IssuedCertificate exchange(HostAddress.Tcp host, String digest, String token, String rule)
+    public static CertificateClient.IssuedCertificate exchange(
+            HostAddress.Tcp host, String digest, String token, String rule)
             throws ClusterException, InterruptedException {
         TcpConnection.probe(host);
         try (var thread = new ConnectionThread()) {

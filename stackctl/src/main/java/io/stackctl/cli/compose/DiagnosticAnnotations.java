@@ -12,7 +12,8 @@ final class DiagnosticAnnotations {
     private DiagnosticAnnotations() {}
 
     static void report(CommandContext context, Diagnostics diagnostics) {
-        context.ciWorkflowCommands().ifPresent(commands -> diagnostics.all().forEach(diagnostic -> report(commands, diagnostic)));
+        context.ciWorkflowCommands()
+                .ifPresent(commands -> diagnostics.all().forEach(diagnostic -> report(commands, diagnostic)));
     }
 
     private static void report(WorkflowCommands commands, Diagnostic diagnostic) {

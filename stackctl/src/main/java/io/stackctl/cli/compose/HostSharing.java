@@ -103,7 +103,8 @@ final class HostSharing {
         return links.stream()
                 .map(link -> "Same node: " + shortName(link.service()) + " with "
                         + String.join(
-                                ", ", link.others().stream().map(this::shortName).toList()) + " (" + link.reason()
+                                ", ",
+                                link.others().stream().map(this::shortName).toList()) + " (" + link.reason()
                         + ")")
                 .toList();
     }
@@ -241,8 +242,12 @@ final class HostSharing {
                 .distinct()
                 .toList();
         for (var other : others) {
-            colocatedServices.computeIfAbsent(shortName(service), _ -> new TreeSet<>()).add(shortName(other));
-            colocatedServices.computeIfAbsent(shortName(other), _ -> new TreeSet<>()).add(shortName(service));
+            colocatedServices
+                    .computeIfAbsent(shortName(service), _ -> new TreeSet<>())
+                    .add(shortName(other));
+            colocatedServices
+                    .computeIfAbsent(shortName(other), _ -> new TreeSet<>())
+                    .add(shortName(service));
         }
         if (!others.isEmpty()) {
             links.add(new Link(service, others, reason));

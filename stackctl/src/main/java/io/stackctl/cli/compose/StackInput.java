@@ -122,7 +122,8 @@ public final class StackInput {
             spec = ProjectLifecycle.withLifecycleLabel(withPersistentAnonymousVolumes(spec));
         } else if (reading == Reading.PROJECT
                 && spec.services().stream()
-                        .anyMatch(service -> !AnonymousVolumes.declaredPaths(service).isEmpty())) {
+                        .anyMatch(service ->
+                                !AnonymousVolumes.declaredPaths(service).isEmpty())) {
             notes.add("WARNING: anonymous volumes are not kept until every manager is upgraded");
         }
         var configs = contents(converted.configs());

@@ -34,7 +34,8 @@ record ViolationLocator(String stack, Yaml.Mapping tree) {
                         objects(key, violation.item())
                                 .map(definition -> definition.key().name()))
                 .toList();
-        return networkMode.or(() -> entry(object, key))
+        return networkMode
+                .or(() -> entry(object, key))
                 .or(() -> key.equals("gpus") ? entry(object, "deploy") : Optional.empty())
                 .map(setting -> item(setting.value(), key.equals("volumes") ? "target" : "source", names)
                         .orElse(setting.key().span()));

@@ -25,7 +25,11 @@ final class DnsFlags {
                         "ADDRESS",
                         (draft, value) -> draft.container.hostnameAndDns.servers.remove(value)),
                 stringList("dns-option", "OPTION", "DNS options", draft -> draft.container.hostnameAndDns.options),
-                stringList("dns-search", "DOMAIN", "custom DNS search domains", draft -> draft.container.hostnameAndDns.search),
+                stringList(
+                        "dns-search",
+                        "DOMAIN",
+                        "custom DNS search domains",
+                        draft -> draft.container.hostnameAndDns.search),
                 new ListSetting(
                         "host",
                         "NAME:ADDRESS",

@@ -6,7 +6,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /** A command or a group of commands. The first name is the primary name; the others are aliases. */
-public record CommandTreeNode(List<String> names, Function<CommandContext, Object> factory, List<CommandTreeNode> children) {
+public record CommandTreeNode(
+        List<String> names, Function<CommandContext, Object> factory, List<CommandTreeNode> children) {
     /** A command. */
     public static CommandTreeNode leaf(Function<CommandContext, Object> factory, String... names) {
         return new CommandTreeNode(List.of(names), factory, List.of());

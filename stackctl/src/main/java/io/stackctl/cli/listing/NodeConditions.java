@@ -71,7 +71,8 @@ public final class NodeConditions {
                         .anyMatch(task -> task.alive() && task.node().isEmpty())
                 || services.stream().anyMatch(service -> service.spec().mode().onEachNode());
         return warnings(nodes.stream()
-                .filter(node -> nodesWithTasks.contains(node.id()) || (mayHaveUnscheduledTasks && node.has(NodeCondition.Kind.DISK_FULL)))
+                .filter(node -> nodesWithTasks.contains(node.id())
+                        || (mayHaveUnscheduledTasks && node.has(NodeCondition.Kind.DISK_FULL)))
                 .toList());
     }
 }

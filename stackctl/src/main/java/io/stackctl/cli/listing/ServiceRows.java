@@ -70,7 +70,9 @@ public final class ServiceRows {
                 .put("Name", service.name())
                 .put("Mode", ReplicasCell.mode(service.spec().mode()))
                 .put("Replicas", ReplicasCell.replicas(service, services.nodes()))
-                .put("Image", Cells.withoutDigestIfTagged(service.spec().container().image()))
+                .put(
+                        "Image",
+                        Cells.withoutDigestIfTagged(service.spec().container().image()))
                 .put("Ports", PortsCell.ofService(service.service().ports()))
                 .row();
     }

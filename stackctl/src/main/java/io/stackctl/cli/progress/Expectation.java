@@ -35,7 +35,12 @@ public record Expectation(
     /** Returns the expectation for a single service, whose version takes the place of the stack revision. */
     public static Expectation of(ServiceChangeResult service) {
         return new Expectation(
-                service.revision(), service.version(), service.changed(), service.steps(), service.uncheckedServices(), false);
+                service.revision(),
+                service.version(),
+                service.changed(),
+                service.steps(),
+                service.uncheckedServices(),
+                false);
     }
 
     public static Expectation of(DeployResult deployed) {

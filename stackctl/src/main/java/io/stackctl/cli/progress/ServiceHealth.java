@@ -27,7 +27,8 @@ import java.util.regex.Pattern;
  * @param failedTask the failed task whose log explains the state
  * @param since when the problem began, as far as the retained tasks show; empty if there is no problem
  */
-public record ServiceHealth(Level level, String state, String reason, Optional<Task> failedTask, Optional<Instant> since) {
+public record ServiceHealth(
+        Level level, String state, String reason, Optional<Task> failedTask, Optional<Instant> since) {
     /** Matches the part of a rollout's status message that names the failed task but not its error. */
     private static final Pattern FAILED_TASK =
             Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
@@ -55,7 +56,12 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
     }
 
     private ServiceHealth(Level level, String state, String reason, Optional<Task> failedTask) {
-        this(level, state, reason, failedTask, failedTask.map(task -> task.status().at()));
+        this(
+                level,
+                state,
+                reason,
+                failedTask,
+                failedTask.map(task -> task.status().at()));
     }
 
     private ServiceHealth withSince(Instant start) {
@@ -140,8 +146,9 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             // history.
             var failedTask = newest(task -> task.id().value().equals(id))
                     .or(() -> newest(task -> task.phase().failure()));
-            var cause =
-                    failedTask.map(this::describeCause).orElse("a new task failed, and is no longer in the task history");
+            var cause = failedTask
+                    .map(this::describeCause)
+                    .orElse("a new task failed, and is no longer in the task history");
             return new ServiceHealth(
                     level, state, cause + TaskDescriptions.oneLine(message.substring(match.end())), failedTask);
         }

@@ -10,7 +10,14 @@ package io.stackctl.cli.progress;
  * @param detail what is missing, or what changed
  */
 public record ServiceView(
-        String name, Mark mark, int done, int desired, String replicaCount, String progress, String state, String detail) {
+        String name,
+        Mark mark,
+        int done,
+        int desired,
+        String replicaCount,
+        String progress,
+        String state,
+        String detail) {
     /** The status symbol. It conveys the status without color. */
     public enum Mark {
         DONE("✔"),

@@ -39,8 +39,9 @@ final class ServiceViews {
         this.step = step;
         var serviceSlots = SlotView.slots(status, service);
         this.slots = SlotView.of(status, service, serviceSlots);
-        int omittedEmptySlots =
-                serviceSlots.wanted() - serviceSlots.kept().size() - serviceSlots.missing().size();
+        int omittedEmptySlots = serviceSlots.wanted()
+                - serviceSlots.kept().size()
+                - serviceSlots.missing().size();
         this.desired = slots.size() + omittedEmptySlots;
         this.done = (int) slots.stream().filter(this::isDone).count();
     }

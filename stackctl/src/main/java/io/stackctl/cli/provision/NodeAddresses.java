@@ -38,7 +38,8 @@ final class NodeAddresses {
             throws CommandException, InterruptedException {
         // Public addresses are never a fallback for a blocked private network, because overlay traffic is not
         // encrypted.
-        var choices = chosenInterface.isEmpty() && managers.isEmpty() ? privateNetworks(hosts) : List.<List<String>>of();
+        var choices =
+                chosenInterface.isEmpty() && managers.isEmpty() ? privateNetworks(hosts) : List.<List<String>>of();
         if (choices.isEmpty()) {
             var addresses = new ArrayList<String>();
             for (var host : hosts) {

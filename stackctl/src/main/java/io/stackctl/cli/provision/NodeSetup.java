@@ -26,7 +26,11 @@ import java.util.concurrent.Executors;
  * @param networkInterface the interface for traffic between nodes; empty to choose one
  */
 public record NodeSetup(
-        CommandContext context, SshSessions logins, PackageOptions packages, PlanOptions approval, String networkInterface) {
+        CommandContext context,
+        SshSessions logins,
+        PackageOptions packages,
+        PlanOptions approval,
+        String networkInterface) {
     /** The defaults of {@code swarm init}. */
     private static final int POOL_PREFIX = 24;
 

@@ -185,8 +185,8 @@ public final class DeployWait {
     private void printRepeatCounts(String finalMessage) {
         printer.end();
         failures.repeated(finalMessage)
-                .forEach(
-                        group -> printMessage((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
+                .forEach(group ->
+                        printMessage((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
     }
 
     private ExitCode finishConverged() {
@@ -265,6 +265,7 @@ public final class DeployWait {
 
     private void reportFailure(String reason) {
         printer.onFinished(Optional.of(reason));
-        context.ciWorkflowCommands().ifPresent(commands -> commands.annotate("error", Optional.empty(), awaited.name(), reason));
+        context.ciWorkflowCommands()
+                .ifPresent(commands -> commands.annotate("error", Optional.empty(), awaited.name(), reason));
     }
 }

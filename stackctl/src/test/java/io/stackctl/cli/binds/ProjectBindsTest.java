@@ -334,7 +334,8 @@ class ProjectBindsTest {
             Files.write(project.write("noise" + mebibytes, ""), noise);
         }
 
-        assertThat(project.resolve("./noise1:/a:ro, ./noise4:/c:ro").largeUploads()).isEmpty();
+        assertThat(project.resolve("./noise1:/a:ro, ./noise4:/c:ro").largeUploads())
+                .isEmpty();
         var result = project.resolve("./noise1:/a:ro, ./noise3:/b:ro, ./noise4:/c:ro");
 
         assertThat(result.largeUploads()).extracting(LargeUpload::name).containsExactly("./noise4");

@@ -47,7 +47,8 @@ record Submission(ServiceSpec spec, List<String> warnings) {
         var request = new RequestObject("ServiceSpec", body);
         var read = new SpecReader(spec, NAMES).read(request);
         return new Submission(
-                read.withSubmitted(SubmittedJson.toSubmittedForm(request, read, KnownObjects.NONE)), request.warnings());
+                read.withSubmitted(SubmittedJson.toSubmittedForm(request, read, KnownObjects.NONE)),
+                request.warnings());
     }
 
     JsonNode inspect(DefaultValues defaults) {

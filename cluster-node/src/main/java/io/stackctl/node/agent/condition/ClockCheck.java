@@ -41,7 +41,8 @@ public final class ClockCheck implements ConditionCheck {
             throw new IOException("too few heartbeats from the leader");
         }
         // Use the latest estimate: a delayed heartbeat makes the leader's clock appear behind, never ahead.
-        var leaderTime = leaderTimesAtBoot.stream().max(Instant::compareTo).orElseThrow().plus(uptime.get());
+        var leaderTime =
+                leaderTimesAtBoot.stream().max(Instant::compareTo).orElseThrow().plus(uptime.get());
         var skew = Duration.between(leaderTime, clock.instant());
         if (skew.abs().compareTo(TrustLimits.CLOCK_SKEW_WARNING) <= 0) {
             return Optional.empty();

@@ -54,7 +54,8 @@ public final class OverlayCheck implements ConditionCheck {
         var others = network.map(OverlayCheck::neighbors).orElse(List.of());
         if (others.isEmpty()
                 || others.stream()
-                        .anyMatch(other -> respondsThroughTunnel.test(network.get().own(), other.getKey()))) {
+                        .anyMatch(other ->
+                                respondsThroughTunnel.test(network.get().own(), other.getKey()))) {
             return Optional.empty();
         }
         // Blame the tunnel only if a daemon responds outside it. A host that is off or still booting also fails the

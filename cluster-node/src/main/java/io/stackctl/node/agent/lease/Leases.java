@@ -70,7 +70,8 @@ public final class Leases {
             if (renewedAt.isPresent() && renewedAt.get().compareTo(sentAt) >= 0) {
                 return;
             }
-            wasStale = renewedAt.isEmpty() || sentAt.minus(renewedAt.get()).compareTo(AgentLimits.LEASE_STALE_AFTER) > 0;
+            wasStale =
+                    renewedAt.isEmpty() || sentAt.minus(renewedAt.get()).compareTo(AgentLimits.LEASE_STALE_AFTER) > 0;
             renewedAt = Optional.of(sentAt);
             save(sentAt);
         }
@@ -113,7 +114,8 @@ public final class Leases {
     /** Returns the time until the task must begin stopping: zero or negative if overdue, empty without a lease. */
     Optional<Duration> timeUntilStop(TaskAssignment task) {
         return lease(task)
-                .map(lease -> remainingAfterRenewal(lease.stopsAfter(task.spec().container().stopGrace())));
+                .map(lease -> remainingAfterRenewal(
+                        lease.stopsAfter(task.spec().container().stopGrace())));
     }
 
     /** Returns the stop grace period that remains before the task's lease expires. */

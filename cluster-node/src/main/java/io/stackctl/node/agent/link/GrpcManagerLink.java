@@ -94,7 +94,9 @@ public final class GrpcManagerLink implements ManagerLink {
         var status = failure.getStatus();
         var description = status.getDescription();
         return new LinkBroken(
-                status.getCode() + (description == null ? "" : ": " + description), failure, removalPrecedence(failure));
+                status.getCode() + (description == null ? "" : ": " + description),
+                failure,
+                removalPrecedence(failure));
     }
 
     private final class GrpcSession implements Session {

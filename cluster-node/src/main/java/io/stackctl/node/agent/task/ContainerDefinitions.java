@@ -172,7 +172,9 @@ public final class ContainerDefinitions {
                 && networks.stream().allMatch(network -> network.spec().internal());
         var inherited = new ResolverDefaults(
                 internalOnly ? List.of() : defaults.search(),
-                defaults.options().stream().filter(IS_SERVICE_ONLY_OPTION.negate()).toList());
+                defaults.options().stream()
+                        .filter(IS_SERVICE_ONLY_OPTION.negate())
+                        .toList());
         var effective = new ResolverDefaults(naming.search(), naming.options()).or(inherited);
         // A single dot means no search domains.
         var search = effective.search().stream()

@@ -45,8 +45,8 @@ final class ContainerStop {
                     .inspect(container.container())
                     .filter(state -> state.condition() == Condition.RUNNING);
             if (running.isPresent()) {
-                var cause =
-                        stuck.map(StuckContainer::cause).orElse(failure.isTimeout() ? "it survives SIGKILL" : failure.text());
+                var cause = stuck.map(StuckContainer::cause)
+                        .orElse(failure.isTimeout() ? "it survives SIGKILL" : failure.text());
                 stuck = Optional.of(new StuckContainer(running.get(), graceEnd, cause));
                 throw new RuntimeFailure(Kind.UNSTOPPABLE, cause);
             }

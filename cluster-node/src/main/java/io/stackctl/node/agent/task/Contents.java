@@ -76,7 +76,8 @@ public final class Contents {
                 .collect(Collectors.toSet());
         // After a restart, remove nothing until the archives have arrived again, because they list the layers that
         // tasks need.
-        if (retainedArchives.equals(Optional.of(largeArchives)) || !contents.keySet().containsAll(largeArchives)) {
+        if (retainedArchives.equals(Optional.of(largeArchives))
+                || !contents.keySet().containsAll(largeArchives)) {
             return;
         }
         retainedArchives = Optional.of(largeArchives);

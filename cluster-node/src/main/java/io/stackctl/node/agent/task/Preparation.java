@@ -94,7 +94,8 @@ final class Preparation {
                         contents::content,
                         context.contents().layers());
         return switch (placed) {
-            case PlacementResult.Missing(var file) -> new Progress.Waiting("waiting for the content of " + describe(file));
+            case PlacementResult.Missing(var file) ->
+                new Progress.Waiting("waiting for the content of " + describe(file));
             case PlacementResult.Ready(var binds) -> {
                 var permit = queue.await(task);
                 if (permit.isEmpty()) {

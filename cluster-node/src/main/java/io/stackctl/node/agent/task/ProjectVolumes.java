@@ -156,7 +156,9 @@ final class ProjectVolumes {
                 .anyMatch(user -> archive(user.getKey(), user.getValue())
                         .map(AssignedFile::content)
                         .equals(endedArchive));
-        if (!needed && !users.isEmpty() && hasReceivedArchives(context, users.getFirst().getKey())) {
+        if (!needed
+                && !users.isEmpty()
+                && hasReceivedArchives(context, users.getFirst().getKey())) {
             var _ = sync(context, users.getFirst().getKey(), users.getFirst().getValue());
         }
     }
@@ -167,8 +169,9 @@ final class ProjectVolumes {
         if (archive.isEmpty()) {
             return List.of();
         }
-        var file =
-                Preparation.fileOwners(context, task).remap(List.of(archive.get())).getFirst();
+        var file = Preparation.fileOwners(context, task)
+                .remap(List.of(archive.get()))
+                .getFirst();
         var content = context.contents()
                 .find(file.content())
                 .orElseThrow(() -> new RuntimeFailure(

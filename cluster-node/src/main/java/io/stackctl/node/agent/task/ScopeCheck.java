@@ -40,8 +40,8 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
         var policy = policy();
         if (policy.isPresent()) {
             checkMounts(policy.get());
-            var violations =
-                    policy.get().checkSharedNamespaces(task.spec(), context.namespaces().specs());
+            var violations = policy.get()
+                    .checkSharedNamespaces(task.spec(), context.namespaces().specs());
             if (!violations.isEmpty()) {
                 throw new RuntimeFailure(
                         Kind.REFUSED, REFUSED + violations.getFirst().text());
@@ -54,7 +54,8 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
                 .image(task.spec().container().image())
                 .map(LocalImage::volumes)
                 .orElse(List.of());
-        var spec = AnonymousVolumes.withImagePaths(task.spec(), AnonymousVolumes.unmountedImagePaths(task.spec(), imagePaths));
+        var spec = AnonymousVolumes.withImagePaths(
+                task.spec(), AnonymousVolumes.unmountedImagePaths(task.spec(), imagePaths));
         var complete = new TaskAssignment(
                 task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), task.files());
         var template = new TaskTemplate(complete, context.owner().node(), context.runtime()::describe);

@@ -131,7 +131,8 @@ public final class StaleTaskBarrier implements AutoCloseable {
     /** Returns why this task may not start yet, if there is a reason. */
     synchronized Optional<String> waitReason(TaskAssignment task) {
         return waitReason()
-                .or(() -> Stream.concat(writtenByTasks.entrySet().stream(), writtenByUnknownContainers.entrySet().stream())
+                .or(() -> Stream.concat(
+                                writtenByTasks.entrySet().stream(), writtenByUnknownContainers.entrySet().stream())
                         .flatMap(stale -> WrittenStorage.of(task.spec(), task.slot()).stream()
                                 .filter(storage -> stale.getValue().contains(storage.name()))
                                 .map(storage -> "waiting for exclusive use of " + storage.description()

@@ -403,7 +403,9 @@ public final class TaskRunner implements Runnable {
     private Next checkPorts(TaskAssignment task, ContainerState container) {
         failures = 0; // This step is polled often, so occasional failures must not add up to the limit.
         if (tracker.isBlocked()) {
-            return Next.AGAIN; // The engine failure is cleared after this step. Check again, because the earlier error may still
+            return Next
+                    .AGAIN; // The engine failure is cleared after this step. Check again, because the earlier error may
+            // still
             // apply.
         }
         if (tracker.phase() == Phase.STARTING || tracker.status().error().isPresent()) {

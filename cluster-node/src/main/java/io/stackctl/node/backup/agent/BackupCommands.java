@@ -76,7 +76,8 @@ public final class BackupCommands {
                 }
                 // Activate without interruption, because an interrupt could leave a new volume without its data.
                 return staged.toBuilder()
-                        .setKept(SupervisedWork.callUninterruptibly(restore::activate).orElse(""))
+                        .setKept(SupervisedWork.callUninterruptibly(restore::activate)
+                                .orElse(""))
                         .build();
             });
         }

@@ -98,7 +98,8 @@ record ConsistentCopy(
      * Returns the point in time that the mirrors capture; empty if a container started or resumed, or another process
      * wrote to a volume.
      */
-    private Optional<Instant> completeMirrors(List<String> paused) throws IOException, RuntimeFailure, InterruptedException {
+    private Optional<Instant> completeMirrors(List<String> paused)
+            throws IOException, RuntimeFailure, InterruptedException {
         var instant = Instant.now();
         TimeUnit.NANOSECONDS.sleep(KERNEL_TICK.toNanos());
         try {

@@ -58,7 +58,9 @@ record FileBackup(
         var directories = new TreeMap<String, Path>();
         var node = runtime.describe().hostname();
         for (var name : command.getVolumesList()) {
-            var obstacle = usedVolumes.condition(BackupCommands.requireValidFileName(name)).blockingReason(name, node);
+            var obstacle = usedVolumes
+                    .condition(BackupCommands.requireValidFileName(name))
+                    .blockingReason(name, node);
             if (obstacle.isPresent()) {
                 throw new IOException(obstacle.get());
             }

@@ -1,7 +1,7 @@
 package io.stackctl.node.backup.agent;
 
-import io.stackctl.node.volume.files.FileSystemCalls;
 import io.stackctl.node.volume.files.ChildProcess;
+import io.stackctl.node.volume.files.FileSystemCalls;
 import io.stackctl.spec.backup.BackupPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +51,8 @@ final class Mirror {
         this.copy = Files.createDirectory(copy);
         this.margin = margin;
         try (var stat = ChildProcess.start(List.of("stat", "--file-system", "--format=%t", this.source.toString()))) {
-            this.incremental = MMAP_TRACKING_FILE_SYSTEMS.contains(stat.await().messages().strip());
+            this.incremental =
+                    MMAP_TRACKING_FILE_SYSTEMS.contains(stat.await().messages().strip());
         }
     }
 

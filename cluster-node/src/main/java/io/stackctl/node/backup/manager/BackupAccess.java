@@ -76,6 +76,8 @@ record BackupAccess(Principal caller, ClusterState state) {
     }
 
     private StatusException denied(String reason) {
-        return Status.PERMISSION_DENIED.withDescription(caller.denialMessage(reason)).asException();
+        return Status.PERMISSION_DENIED
+                .withDescription(caller.denialMessage(reason))
+                .asException();
     }
 }

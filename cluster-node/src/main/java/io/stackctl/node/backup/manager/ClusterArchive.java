@@ -84,8 +84,9 @@ record ClusterArchive(NodeId self, Optional<Path> images) {
         // Check again, because a layer can be garbage-collected during the upload.
         missing.addAll(incompleteImages(state, layers));
         if (!missing.isEmpty()) {
-            throw Refusals.refused("the state was saved without image " + missing.first()
-                    + ", because one of its layers is missing on the leader; push or remove the image if this persists");
+            throw Refusals.refused(
+                    "the state was saved without image " + missing.first()
+                            + ", because one of its layers is missing on the leader; push or remove the image if this persists");
         }
     }
 }

@@ -58,14 +58,17 @@ final class OpenRepository {
         try {
             return new OpenRepository(
                     name,
-                    BackupRepositorySecrets.parseFrom(
-                            vault(state).open(encryptionContext(name), requireRepository(state, name).encryptedCredentials())));
+                    BackupRepositorySecrets.parseFrom(vault(state)
+                            .open(
+                                    encryptionContext(name),
+                                    requireRepository(state, name).encryptedCredentials())));
         } catch (InvalidProtocolBufferException impossible) {
             throw new IllegalStateException("cannot decode the secrets of backup repository " + name, impossible);
         }
     }
 
-    BackupRepository toEncryptedRecord(ClusterState state, String id, BackupRepository.Mode mode, Optional<String> defaultPolicy) {
+    BackupRepository toEncryptedRecord(
+            ClusterState state, String id, BackupRepository.Mode mode, Optional<String> defaultPolicy) {
         return new BackupRepository(
                 name,
                 id,

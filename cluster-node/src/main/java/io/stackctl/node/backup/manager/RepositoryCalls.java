@@ -66,8 +66,8 @@ final class RepositoryCalls {
             operation.warn("every node must mount the same storage at " + added.location()
                     + ", and that storage must outlive the nodes");
         }
-        operation.reportCommitted((prepared.created() ? "Created repository " : "Added the existing repository as ") + name
-                + ". Keep its passphrase outside the cluster: a recovery needs it");
+        operation.reportCommitted((prepared.created() ? "Created repository " : "Added the existing repository as ")
+                + name + ". Keep its passphrase outside the cluster: a recovery needs it");
     }
 
     private static Optional<String> refusalReason(ClusterState state, AddBackupRepositoryRequest request, String id) {
@@ -125,8 +125,8 @@ final class RepositoryCalls {
                 (state, old) -> PlannedRestore.all(state).stream()
                         .filter(planned -> planned.restore().repository().equals(old.name()))
                         .findFirst()
-                        .<Outcome>map(planned ->
-                                new Outcome.Refused(VolumeReasons.restoreInProgress(planned.volume(), planned.restore())))
+                        .<Outcome>map(planned -> new Outcome.Refused(
+                                VolumeReasons.restoreInProgress(planned.volume(), planned.restore())))
                         .orElseGet(() -> new Outcome.Accepted(Stream.<Change>concat(
                                         Stream.of(new Change.RemoveBackupRepository(old.name())),
                                         state.backupStatuses()

@@ -58,8 +58,8 @@ public final class RepositoryRecovery implements AutoCloseable {
                     "--read-only is for a drill, which must not contact the original workers; omit --keep-workers");
         }
         var passphrase = BackupMessages.passphrase(options.getAccess().getPassword());
-        var prepared =
-                OpenRepository.run(RepositoryRecovery::requireClientConnected, () -> Restic.prepare(options.getAccess(), true));
+        var prepared = OpenRepository.run(
+                RepositoryRecovery::requireClientConnected, () -> Restic.prepare(options.getAccess(), true));
         var secrets = BackupRepositorySecrets.newBuilder()
                 .setPassphrase(passphrase.text())
                 .setForNodes(prepared.forNodes())

@@ -49,8 +49,10 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
      * Until the downloads are complete, a failure changes nothing. If it fails after that, the leader retries the
      * restore.
      */
-    void start(ClusterState stateAtPlanning, List<BackupSnapshot> snapshots) throws StatusException, InterruptedException {
-        if (RestoreOperations.begin(operation.state(), stateAtPlanning, restores) instanceof Outcome.Refused(var reason)) {
+    void start(ClusterState stateAtPlanning, List<BackupSnapshot> snapshots)
+            throws StatusException, InterruptedException {
+        if (RestoreOperations.begin(operation.state(), stateAtPlanning, restores)
+                instanceof Outcome.Refused(var reason)) {
             throw Refusals.refused(reason);
         }
         var calls = new ArrayList<NodeCall>();
@@ -59,7 +61,8 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             stage(snapshots, () -> Objects.requireNonNull(currentGuard.get()).check(), calls);
             operation.reportStep("Stopping the services and replacing their data");
             operation.apply(
-                    "begin the restore of " + describeVolumes(), state -> RestoreOperations.begin(state, stateAtPlanning, restores));
+                    "begin the restore of " + describeVolumes(),
+                    state -> RestoreOperations.begin(state, stateAtPlanning, restores));
             currentGuard.set(operation.withoutClient());
             List<String> results;
             try {
@@ -92,7 +95,8 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             stage(snapshots, this::requireNotCanceled, calls);
             var _ = swap(calls);
         } catch (StatusException failure) {
-            LOG.warn("cannot restore {}: {}", describeVolumes(), BackupSchedule.errorSummary(Operation.reason(failure)));
+            LOG.warn(
+                    "cannot restore {}: {}", describeVolumes(), BackupSchedule.errorSummary(Operation.reason(failure)));
             operation.store(
                     "record the restore of " + describeVolumes(),
                     state -> RestoreOperations.recordFailure(state, restores, Operation.reason(failure)));
@@ -197,10 +201,11 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             results.add("Restored " + planned.volume() + " on node " + hostname
                     + (replacedVolume.isEmpty()
                             ? ""
-                            : ". The previous data is kept until you run: stackctl volume rm --node " + hostname
-                                    + " " + replacedVolume));
+                            : ". The previous data is kept until you run: stackctl volume rm --node " + hostname + " "
+                                    + replacedVolume));
         }
-        detached.apply("commit the restore of " + describeVolumes(), state -> RestoreOperations.commit(state, restores));
+        detached.apply(
+                "commit the restore of " + describeVolumes(), state -> RestoreOperations.commit(state, restores));
         results.forEach(result -> LOG.info("{}", result));
         return results;
     }
@@ -257,8 +262,8 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
         var waitReasons = starting.stream()
                 .flatMap(task -> task.volumeWait().stream())
                 .filter(reason -> restores.stream()
-                        .noneMatch(planned ->
-                                reason.startsWith(VolumeReasons.restoreInProgress(planned.volume(), planned.restore()))))
+                        .noneMatch(planned -> reason.startsWith(
+                                VolumeReasons.restoreInProgress(planned.volume(), planned.restore()))))
                 .toList();
         if (!waitReasons.isEmpty() && waitReasons.size() == starting.size()) {
             operation.warn("service " + service.name() + " still waits: " + waitReasons.getFirst());

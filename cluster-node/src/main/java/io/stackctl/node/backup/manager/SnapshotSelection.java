@@ -63,7 +63,8 @@ record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots
                                                     >= snapshot.shortId().length()
                                             && snapshot.id().startsWith(selector.getId())))
                             && snapshot.clusterId().startsWith(selector.getCluster())
-                            && List.of("", snapshot.hostname(), snapshot.nodeId()).contains(selector.getNode()))
+                            && List.of("", snapshot.hostname(), snapshot.nodeId())
+                                    .contains(selector.getNode()))
                     .sorted(BackupSnapshot.OLDEST_FIRST)
                     .toList();
         } catch (DecodeException invalid) {

@@ -60,7 +60,8 @@ record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
                 () -> new IOException(
                         "repository " + AccessRules.withoutCredentials(ownerAccess.getLocation())
                                 + " has no key for stackctl's nodes; use the passphrase with which a cluster added it, or add it once with write access"));
-        return new Restic.PreparedRepository(id, nodeAccess.toBuilder().setKeyId(keyId).build(), created);
+        return new Restic.PreparedRepository(
+                id, nodeAccess.toBuilder().setKeyId(keyId).build(), created);
     }
 
     private String id() throws IOException, InterruptedException {

@@ -161,8 +161,8 @@ public final class Restic {
      */
     public String backupLive(Path scratch, Map<String, Path> directories, List<String> tags)
             throws IOException, InterruptedException {
-        var launcher =
-                new ArrayList<>(List.of("unshare", "--mount", "--propagation=slave", "sh", "-c", BIND_MOUNT_SCRIPT, "mount"));
+        var launcher = new ArrayList<>(
+                List.of("unshare", "--mount", "--propagation=slave", "sh", "-c", BIND_MOUNT_SCRIPT, "mount"));
         for (var entry : directories.entrySet()) {
             launcher.add(entry.getValue().toString());
             launcher.add(Files.createDirectory(scratch.resolve(entry.getKey())).toString());
@@ -187,7 +187,9 @@ public final class Restic {
                 .findFirst()
                 .orElseThrow(Restic::unexpectedOutput)
                 .id();
-        if (incomplete && !(source == Source.LIVE && onlyDeletedFileErrors(exit.result().messages()))) {
+        if (incomplete
+                && !(source == Source.LIVE
+                        && onlyDeletedFileErrors(exit.result().messages()))) {
             discardIncomplete(id);
             throw new IOException("the backup was discarded because restic could not read all files: "
                     + AccessRules.redact(access, exit.result().summary()));
@@ -216,8 +218,8 @@ public final class Restic {
         } catch (ResticFailure failure) {
             LOG.info("marking snapshot {} as incomplete: {}", id, failure.getMessage());
             var process = new ResticProcess(access, limits.transfer(), Path.of("/"), List.of(), id);
-            process.requireSuccess(
-                    runWithLock(process, List.of("backup", "--stdin", "--tag=" + INCOMPLETE_MARKER_TAG, "--tag=" + id)));
+            process.requireSuccess(runWithLock(
+                    process, List.of("backup", "--stdin", "--tag=" + INCOMPLETE_MARKER_TAG, "--tag=" + id)));
         }
     }
 

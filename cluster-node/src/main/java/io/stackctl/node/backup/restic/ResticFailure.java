@@ -68,7 +68,8 @@ final class ResticFailure extends IOException {
                 .orElse("restic exited with code " + result.code());
         return new ResticFailure(
                 reason,
-                "repository " + AccessRules.withoutCredentials(access.getLocation()) + ": " + cause + "; " + reason.remedy);
+                "repository " + AccessRules.withoutCredentials(access.getLocation()) + ": " + cause + "; "
+                        + reason.remedy);
     }
 
     Reason reason() {

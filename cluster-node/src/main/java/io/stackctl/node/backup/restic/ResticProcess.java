@@ -109,7 +109,9 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
                                                 .count()
                                         >= MAX_OPEN_ATTEMPTS) {
                             throw ResticFailure.of(
-                                    access, new ChildProcess.Result(1, restic.diagnosticOutput() + "Fatal: it does not respond"));
+                                    access,
+                                    new ChildProcess.Result(
+                                            1, restic.diagnosticOutput() + "Fatal: it does not respond"));
                         }
                     },
                     () -> stop(restic.process()));

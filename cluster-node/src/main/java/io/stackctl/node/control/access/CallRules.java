@@ -3,15 +3,15 @@ package io.stackctl.node.control.access;
 import static io.stackctl.node.control.access.CallRule.admin;
 import static io.stackctl.node.control.access.CallRule.deploy;
 import static io.stackctl.node.control.access.CallRule.view;
-import static io.stackctl.node.control.access.NamedStacks.stacksOfConfigs;
-import static io.stackctl.node.control.access.NamedStacks.stackFromLabels;
-import static io.stackctl.node.control.access.NamedStacks.stacksOfNetworks;
 import static io.stackctl.node.control.access.NamedStacks.optionalStack;
-import static io.stackctl.node.control.access.NamedStacks.stacksOfSecrets;
+import static io.stackctl.node.control.access.NamedStacks.stackFromLabels;
 import static io.stackctl.node.control.access.NamedStacks.stackOfService;
+import static io.stackctl.node.control.access.NamedStacks.stackOfTask;
+import static io.stackctl.node.control.access.NamedStacks.stacksOfConfigs;
+import static io.stackctl.node.control.access.NamedStacks.stacksOfNetworks;
+import static io.stackctl.node.control.access.NamedStacks.stacksOfSecrets;
 import static io.stackctl.node.control.access.NamedStacks.stacksOfServices;
 import static io.stackctl.node.control.access.NamedStacks.stacksOrServices;
-import static io.stackctl.node.control.access.NamedStacks.stackOfTask;
 
 import io.grpc.MethodDescriptor;
 import io.stackctl.cluster.Grant;
@@ -86,8 +86,9 @@ final class CallRules {
                         CommandsGrpc.getExecMethod(),
                         Grant.Role.VIEW,
                         CallRules::execRole,
-                        (input, state) ->
-                                input.hasStart() ? stackOfTask(state, input.getStart().getTaskId()) : Stream.empty()));
+                        (input, state) -> input.hasStart()
+                                ? stackOfTask(state, input.getStart().getTaskId())
+                                : Stream.empty()));
     }
 
     /**
@@ -130,29 +131,33 @@ final class CallRules {
                 deploy(
                         ControlGrpc.getCreateServiceMethod(),
                         (request, _) -> Stream.concat(
-                                stackFromLabels(request.getSpec().getLabelsList()), optionalStack(request.getPartOfStack()))),
+                                stackFromLabels(request.getSpec().getLabelsList()),
+                                optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getUpdateServiceMethod(),
                         (request, state) -> Stream.concat(
-                                stacksOfServices(state, List.of(request.getServiceId())), optionalStack(request.getPartOfStack()))),
+                                stacksOfServices(state, List.of(request.getServiceId())),
+                                optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getRollbackServiceMethod(),
                         (request, state) -> stacksOfServices(state, List.of(request.getNameOrId()))),
                 deploy(
                         ControlGrpc.getRemoveServicesMethod(),
                         (request, state) -> Stream.concat(
-                                stacksOfServices(state, request.getNamesOrIdsList()), optionalStack(request.getPartOfStack()))),
+                                stacksOfServices(state, request.getNamesOrIdsList()),
+                                optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getCreateNetworkMethod(),
                         (request, _) -> Stream.concat(
-                                stackFromLabels(request.getSpec().getLabelsList()), optionalStack(request.getPartOfStack()))),
+                                stackFromLabels(request.getSpec().getLabelsList()),
+                                optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getRemoveNetworksMethod(),
                         (request, state) -> stacksOfNetworks(state, request.getNamesOrIdsList())),
                 deploy(
                         ControlGrpc.getCreateSecretMethod(),
-                        (request, _) ->
-                                Stream.concat(stackFromLabels(request.getLabelsList()), optionalStack(request.getPartOfStack()))),
+                        (request, _) -> Stream.concat(
+                                stackFromLabels(request.getLabelsList()), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getLabelSecretMethod(),
                         (request, state) -> stacksOfSecrets(state, List.of(request.getId()))),
@@ -161,8 +166,8 @@ final class CallRules {
                         (request, state) -> stacksOfSecrets(state, request.getNamesOrIdsList())),
                 deploy(
                         ControlGrpc.getCreateConfigMethod(),
-                        (request, _) ->
-                                Stream.concat(stackFromLabels(request.getLabelsList()), optionalStack(request.getPartOfStack()))),
+                        (request, _) -> Stream.concat(
+                                stackFromLabels(request.getLabelsList()), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getLabelConfigMethod(),
                         (request, state) -> stacksOfConfigs(state, List.of(request.getId()))),

@@ -175,7 +175,8 @@ final class ClusterCalls {
      *
      * @param root the root certificate that they sign for
      */
-    private static List<String> validatedExternalCaUrls(List<ExternalAuthorityMessage> externalCas, String root) throws StatusException {
+    private static List<String> validatedExternalCaUrls(List<ExternalAuthorityMessage> externalCas, String root)
+            throws StatusException {
         try {
             for (var external : externalCas) {
                 ExternalAuthority.check(external.getUrl());
@@ -213,7 +214,9 @@ final class ClusterCalls {
         }
         var before = Certificates.trust(publisher.state());
         var target = new RootRotationStart.RotationTarget(
-                message.getRoot(), message.getRootKey(), validatedExternalCaUrls(message.getExternalsList(), message.getRoot()));
+                message.getRoot(),
+                message.getRootKey(),
+                validatedExternalCaUrls(message.getExternalsList(), message.getRoot()));
         try {
             var rotatingTrust = certificates.prepareRotation(before).begin(target);
             var client = issueClientCertificate(rotatingTrust, message);

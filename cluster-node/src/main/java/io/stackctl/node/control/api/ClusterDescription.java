@@ -52,7 +52,11 @@ public final class ClusterDescription {
 
     /** The state does not record when the cluster was created, so this is the time at which its oldest node joined. */
     public static Instant createdAt(ClusterState state) {
-        return state.nodes().values().map(Node::createdAt).min(Comparator.naturalOrder()).orElse(state.at());
+        return state.nodes()
+                .values()
+                .map(Node::createdAt)
+                .min(Comparator.naturalOrder())
+                .orElse(state.at());
     }
 
     private static void addTrust(ClusterMessage.Builder message, ClusterState state, Trust trust) {

@@ -85,7 +85,8 @@ final class DeployRequests {
                             .toList());
         }
         var resolved = digests.resolve(stack, message.getResolveImage(), state, registryCredentials);
-        return new Decoded(new DeployRequests(vault, registryCredentials).request(message, resolved.spec()), resolved.unchecked());
+        return new Decoded(
+                new DeployRequests(vault, registryCredentials).request(message, resolved.spec()), resolved.unchecked());
     }
 
     /**

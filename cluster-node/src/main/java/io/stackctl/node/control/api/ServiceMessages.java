@@ -41,8 +41,8 @@ final class ServiceMessages {
 
     static Decoded<ServiceRequests.Create> read(CreateServiceRequest message, ClusterState state, ImageDigests digests)
             throws DecodeException {
-        var registryCredentials =
-                RequestCredentials.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
+        var registryCredentials = RequestCredentials.of(
+                state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
         var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, registryCredentials);
         var request = new ServiceRequests.Create(
                 new RequestId(message.getRequestId()),
@@ -54,8 +54,8 @@ final class ServiceMessages {
 
     static Decoded<ServiceRequests.Update> read(UpdateServiceRequest message, ClusterState state, ImageDigests digests)
             throws DecodeException {
-        var registryCredentials =
-                RequestCredentials.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
+        var registryCredentials = RequestCredentials.of(
+                state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
         var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, registryCredentials);
         var request = new ServiceRequests.Update(
                 new RequestId(message.getRequestId()),

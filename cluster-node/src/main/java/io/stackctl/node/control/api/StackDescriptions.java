@@ -38,7 +38,10 @@ final class StackDescriptions {
      * @param secretsAndConfigsRevision the revision to take secrets and configs from
      */
     private StackDescriptions(
-            ClusterState state, Stack stack, List<ServiceSpec> services, Optional<StackRevision> secretsAndConfigsRevision) {
+            ClusterState state,
+            Stack stack,
+            List<ServiceSpec> services,
+            Optional<StackRevision> secretsAndConfigsRevision) {
         this.state = state;
         this.stack = stack;
         this.services = services;

@@ -62,7 +62,8 @@ public final class ContainedNodeStates {
         }
         return Bug.attempt(
                 () -> {
-                    var nodeStates = computeWithViewGuard(guard -> before.next(after, withRetries(after, changes), guard));
+                    var nodeStates =
+                            computeWithViewGuard(guard -> before.next(after, withRetries(after, changes), guard));
                     reportFailing(after);
                     return Optional.of(nodeStates);
                 },
@@ -93,7 +94,8 @@ public final class ContainedNodeStates {
                     Function<SortedSet<Workload>, Optional<Bug>> trial =
                             skipped -> Bug.catching(() -> computeWithout(state, skipped));
                     if (omittedWorkloads.isEmpty()
-                            || trial.apply(new TreeSet<>(omittedWorkloads.keySet())).isPresent()) {
+                            || trial.apply(new TreeSet<>(omittedWorkloads.keySet()))
+                                    .isPresent()) {
                         omittedWorkloads = FailingWorkloads.find(
                                 Workload.all(state), new TreeSet<>(), Activity.PUBLISH, trial::apply);
                     }

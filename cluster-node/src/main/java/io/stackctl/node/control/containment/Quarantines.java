@@ -119,8 +119,11 @@ public final class Quarantines {
 
     /** Forgets workloads that no longer exist, and returns the changes that update the copy in the state. */
     public synchronized List<Change> changes(ClusterState state) {
-        if (lastChangedRevisions.size() > 2 * (state.stacks().size() + state.services().size())) {
-            lastChangedRevisions.keySet().removeIf(workload -> workload.nameIn(state).isEmpty());
+        if (lastChangedRevisions.size()
+                > 2 * (state.stacks().size() + state.services().size())) {
+            lastChangedRevisions
+                    .keySet()
+                    .removeIf(workload -> workload.nameIn(state).isEmpty());
         }
         if (active.isEmpty() && state.quarantines().isEmpty()) {
             return List.of();

@@ -271,13 +271,16 @@ final class Leadership {
                         NodeReports.sessionStarted(iteration.draft(), node, description, address, clock.now()));
             }
             case Message.DescriptionReported(var node, var description) ->
-                iteration.add("node changed", NodeReports.descriptionReported(iteration.draft(), node, description, clock.now()));
+                iteration.add(
+                        "node changed",
+                        NodeReports.descriptionReported(iteration.draft(), node, description, clock.now()));
             case Message.ConditionsReported(var node, var report) ->
                 iteration.add(
                         "node conditions",
                         NodeReports.conditionsReported(iteration.draft(), node, report, clock.now()));
             case Message.CertificateReported(var node, var root) ->
-                iteration.add("certificate of " + node, RootRotation.certificateReported(iteration.draft(), node, root));
+                iteration.add(
+                        "certificate of " + node, RootRotation.certificateReported(iteration.draft(), node, root));
             case Message.SessionEnded(var node, var session, var expectedDowntime, var silence) ->
                 liveness.sessionEnded(
                                 node, session, expectedDowntime, clock.now().minus(silence))

@@ -237,7 +237,10 @@ public final class Publisher implements Store.Listener {
         } else {
             hasNodeStates = false;
             nodeStates = PartialPictures.withoutViews(state);
-            containedStates.unattributedBug().filter(_ -> leading).ifPresent(bug -> loop.fail(bug.fatal(Activity.PUBLISH)));
+            containedStates
+                    .unattributedBug()
+                    .filter(_ -> leading)
+                    .ifPresent(bug -> loop.fail(bug.fatal(Activity.PUBLISH)));
         }
         wake();
     }

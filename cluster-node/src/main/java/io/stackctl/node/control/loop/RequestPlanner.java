@@ -93,8 +93,8 @@ final class RequestPlanner {
      */
     private void liftQuarantines(Request<?> request, ClusterState draft, List<Change> changes) {
         var revision = draft.revision().next();
-        changes.forEach(change ->
-                AffectedWorkloads.of(draft, change).ifPresent(workload -> quarantines.recordChange(workload, revision)));
+        changes.forEach(change -> AffectedWorkloads.of(draft, change)
+                .ifPresent(workload -> quarantines.recordChange(workload, revision)));
         if (request instanceof QuarantineRetry<?> retry) {
             StackPhase.find(draft, retry.stack(), false)
                     .ifPresent(stack -> quarantines.recordChange(new Workload.OfStack(stack.id()), revision));

@@ -31,7 +31,8 @@ public final class StatusReports {
         statuses.forEach((key, reported) -> state.tasks()
                 .get(key)
                 .filter(task -> task.node().equals(Optional.of(node)))
-                .flatMap(task -> task.hearing(sanitize(reported, now).withAnonymousVolumes(sanitizedAnonymousVolumes(state, reported))))
+                .flatMap(task -> task.hearing(
+                        sanitize(reported, now).withAnonymousVolumes(sanitizedAnonymousVolumes(state, reported))))
                 .ifPresent(task -> changes.add(new Change.PutTask(task))));
         return changes;
     }

@@ -143,7 +143,9 @@ public final class Notifier implements AutoCloseable {
         var id = newId();
         while (isFirstInQueue(name, notification)
                 && !commit(
-                        id, name, (stored, _) -> NotificationQueue.recordAttempt(stored, notification.id(), failure, at))) {
+                        id,
+                        name,
+                        (stored, _) -> NotificationQueue.recordAttempt(stored, notification.id(), failure, at))) {
             if (!sleep(limits.pollInterval())) {
                 return false;
             }

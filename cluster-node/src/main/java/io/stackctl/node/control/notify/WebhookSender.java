@@ -29,7 +29,8 @@ final class WebhookSender {
     /** Makes one attempt. Returns empty if the receiver accepted the notification. */
     Optional<NotificationQueue.Failure> send(ClusterState state, Webhook webhook, Webhook.Notification notification)
             throws InterruptedException {
-        var url = new String(vault(state).open(encryptionContext(webhook.name()), webhook.sealedUrl()), StandardCharsets.UTF_8);
+        var url = new String(
+                vault(state).open(encryptionContext(webhook.name()), webhook.sealedUrl()), StandardCharsets.UTF_8);
         var cluster = state.settings().id().map(ClusterId::value).orElse("");
         return web.post(URI.create(url), NotificationBodies.of(webhook, cluster, notification))
                 .map(failed -> new NotificationQueue.Failure(failed.reason(), failed.temporary()));

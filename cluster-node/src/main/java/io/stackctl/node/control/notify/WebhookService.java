@@ -46,7 +46,9 @@ public final class WebhookService extends WebhooksGrpc.WebhooksImplBase {
                 throw Replies.noLeader();
             }
             var webhook = Webhook.of(
-                    name, WebhookCodec.type(request.getType()), WebhookSender.encryptUrl(state, name, request.getUrl()));
+                    name,
+                    WebhookCodec.type(request.getType()),
+                    WebhookSender.encryptUrl(state, name, request.getUrl()));
             Replies.await(loop.submit(new WebhookRequests.Add(new RequestId(request.getRequestId()), webhook)));
             return AddWebhookReply.getDefaultInstance();
         });

@@ -87,7 +87,9 @@ public final class BindCheck {
      */
     private static Optional<RequiredBinds> requiredBinds(ServiceSpec service, ClusterState state) {
         var sources = sources(service);
-        if (sources.isEmpty() || service.mode().equals(new Mode.Replicated(0)) || hasRunningTaskWithSources(service, sources, state)) {
+        if (sources.isEmpty()
+                || service.mode().equals(new Mode.Replicated(0))
+                || hasRunningTaskWithSources(service, sources, state)) {
             return Optional.empty();
         }
         var nodes = state.nodes()
@@ -151,7 +153,8 @@ public final class BindCheck {
         return missing;
     }
 
-    private static String describe(RequiredBinds required, List<Node> nodesMissingSources, Map<NodeId, Set<String>> missing) {
+    private static String describe(
+            RequiredBinds required, List<Node> nodesMissingSources, Map<NodeId, Set<String>> missing) {
         var parts = new ArrayList<String>();
         for (var source : new TreeSet<>(required.sources)) {
             var nodes = nodesMissingSources.stream()

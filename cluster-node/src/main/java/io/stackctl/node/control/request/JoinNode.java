@@ -49,8 +49,9 @@ public record JoinNode(
         }
         var description = new Node.Description(
                 hostname, new Platform("", ""), 0, 0, Immutable.emptyMap(), 1, Optional.empty(), heapBytes);
-        var tooSmall =
-                role == Node.Role.MANAGER ? ContentBudget.heapTooSmallReason(state, description) : Optional.<String>empty();
+        var tooSmall = role == Node.Role.MANAGER
+                ? ContentBudget.heapTooSmallReason(state, description)
+                : Optional.<String>empty();
         if (tooSmall.isPresent()) {
             return new Planned.Refused<>(RequestError.of(RequestError.Kind.CONFLICT, tooSmall.get()));
         }

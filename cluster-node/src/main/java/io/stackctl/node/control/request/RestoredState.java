@@ -65,7 +65,8 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
         var state = backup.with(List.of(new Change.PutNode(self)))
                 .with(ForceNewCluster.removalChanges(backup, removedNodes, now))
                 .restoredAs(
-                        new Revision(backup.revision().value() + DisasterRecoveryLimits.RESTORE_REVISION_BUMP), backup.at());
+                        new Revision(backup.revision().value() + DisasterRecoveryLimits.RESTORE_REVISION_BUMP),
+                        backup.at());
         return new RestoredState(state, self, removedNodes);
     }
 
@@ -92,7 +93,8 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
             after = after.with(List.of(
                     new Change.RemoveNode(worker.id()),
                     new Change.PutSettings(after.settings()
-                            .withRemovedNode(worker.id(), now.plus(DisasterRecoveryLimits.MANAGER_BLOCK_DURATION), now))));
+                            .withRemovedNode(
+                                    worker.id(), now.plus(DisasterRecoveryLimits.MANAGER_BLOCK_DURATION), now))));
         }
         return new RestoredState(after.with(new Change.PutNode(renamed)), renamed, removed);
     }

@@ -195,7 +195,8 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                 case HELLO -> handleHello(message.getHello());
                 case REPORTS -> handleReports(requireSession(), message.getReports());
                 case APPLIED ->
-                    requireSession().recordApplied(new Revision(message.getApplied().getRevision()));
+                    requireSession()
+                            .recordApplied(new Revision(message.getApplied().getRevision()));
                 case DESCRIBED -> handleDescription(requireSession().node(), message.getDescribed());
                 case CERTIFIED ->
                     loop.post(new Message.CertificateReported(

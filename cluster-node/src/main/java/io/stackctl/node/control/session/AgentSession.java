@@ -130,7 +130,10 @@ public final class AgentSession {
         this.maxLogFormat = connectedNode.maxLogFormat();
         this.node = connectedNode.node();
         this.assignments = new AssignmentFeed(
-                connectedNode.acceptsChunks(), connectedNode.maxLogFormat(), publisher.comparisons(), publisher.quarantines());
+                connectedNode.acceptsChunks(),
+                connectedNode.maxLogFormat(),
+                publisher.comparisons(),
+                publisher.quarantines());
         this.number = number;
         this.publisher = publisher;
         this.loop = loop;
@@ -313,7 +316,8 @@ public final class AgentSession {
             if (!assignments.hasChunks()) {
                 pause.awaitEnd();
             }
-            var nodeStates = publisher.awaitAfter(lastCheckedRevision, assignments.hasChunks() ? Duration.ZERO : untilNextCheck());
+            var nodeStates = publisher.awaitAfter(
+                    lastCheckedRevision, assignments.hasChunks() ? Duration.ZERO : untilNextCheck());
             boolean newRevision = !lastCheckedRevision.equals(Revision.ZERO)
                     && !nodeStates.state().revision().equals(lastCheckedRevision);
             if (newRevision && publisher.shouldDelay(node)) {
@@ -344,7 +348,8 @@ public final class AgentSession {
      */
     private void sendHeartbeatIfDue() throws InterruptedException {
         if (!untilHeartbeat().isPositive()) {
-            var heartbeat = Heartbeat.newBuilder().setNow(maxLogFormat < NodeCondition.FORMAT ? 0 : Nanos.of(Instant.now()));
+            var heartbeat =
+                    Heartbeat.newBuilder().setNow(maxLogFormat < NodeCondition.FORMAT ? 0 : Nanos.of(Instant.now()));
             outbox.send(ManagerMessage.newBuilder().setHeartbeat(heartbeat).build(), Duration.ZERO);
             lastHeartbeatAt = System.nanoTime();
         }
@@ -467,7 +472,8 @@ public final class AgentSession {
     /** Passes over a revision that changes nothing for the node. */
     private void skipRevision(ClusterState state) throws InterruptedException {
         lastCheckedRevision = state.revision();
-        if (acknowledgements.recordSkipped(lastCheckedRevision).isPresent() && acknowledgements.offer(lastCheckedRevision)) {
+        if (acknowledgements.recordSkipped(lastCheckedRevision).isPresent()
+                && acknowledgements.offer(lastCheckedRevision)) {
             postToLoop(new Message.RevisionApplied(node, acknowledgements::read));
         }
         startPause(state, PollIntervals.CHECK_DELAY_PER_NODE, PollIntervals.IDLE_SESSION_DELAY);

@@ -143,7 +143,9 @@ final class AssignmentFeed {
                 .setSequence(sequence + 1)
                 .setResumed(resumed)
                 .setRevision(nodeState.revision().value());
-        var built = maxLogFormat < LogFormat.HIGHEST ? FieldFormats.withoutNewerFields(message.build(), maxLogFormat) : message.build();
+        var built = maxLogFormat < LogFormat.HIGHEST
+                ? FieldFormats.withoutNewerFields(message.build(), maxLogFormat)
+                : message.build();
         sequence++;
         lastSent = Optional.of(nodeState);
         sentLogins = logins;

@@ -77,7 +77,8 @@ final class NodeProber implements AutoCloseable {
         var interval = NodeLimits.heartbeatInterval(nodes);
         var timeout = Collections.max(List.of(Limits.ANNOUNCED_SHUTDOWN_GRACE, NodeLimits.maxReconnectTimeout(nodes)));
         PeerAddress.parse(node.status().address())
-                .map(address -> new NodeProbe(node.id(), address, interval, timeout, loop, () -> needsNoProbe(node.id())))
+                .map(address ->
+                        new NodeProbe(node.id(), address, interval, timeout, loop, () -> needsNoProbe(node.id())))
                 .ifPresent(
                         probe -> Thread.ofVirtual().name("probe-" + node.id()).start(probe));
     }

@@ -32,8 +32,8 @@ final class SessionPause {
     }
 
     static Duration length(Duration base, Duration wakeUpDelay, Duration maximum) {
-        return Collections.min(
-                List.of(base.plus(wakeUpDelay.multipliedBy(WAKE_UP_DELAY_WEIGHT)), base.multipliedBy(MAX_MULTIPLE), maximum));
+        return Collections.min(List.of(
+                base.plus(wakeUpDelay.multipliedBy(WAKE_UP_DELAY_WEIGHT)), base.multipliedBy(MAX_MULTIPLE), maximum));
     }
 
     void awaitEnd() throws InterruptedException {

@@ -74,7 +74,8 @@ public final class IncomingFilter {
         try {
             return iptables.isPresent()
                     ? findInLegacy(iptables.get().run("", "--wait", "5", "-S"))
-                            .map(chain -> "chain " + chain + " of " + iptables.get().name())
+                            .map(chain ->
+                                    "chain " + chain + " of " + iptables.get().name())
                     : Optional.empty();
         } catch (IOException unreadable) {
             return Optional.of("cannot read the firewall rules: " + unreadable.getMessage());

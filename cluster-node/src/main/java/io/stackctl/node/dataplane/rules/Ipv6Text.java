@@ -99,7 +99,11 @@ final class Ipv6Text {
         rules.bridges().forEach(text::addServices);
         rules.ports().forEach(text::addPort);
         return new Ruleset(
-                FAMILY, table, (supportsConnectionTimeouts ? LONG_TIMEOUTS : "") + SKELETON, text.balancers, text.elements);
+                FAMILY,
+                table,
+                (supportsConnectionTimeouts ? LONG_TIMEOUTS : "") + SKELETON,
+                text.balancers,
+                text.elements);
     }
 
     private void addNetworks(Ipv6Rules rules) {
@@ -112,7 +116,9 @@ final class Ipv6Text {
                 put("internal", name, "");
             }
         }
-        putAll("containers", rules.engineBridges().stream().map(Ipv6Text::quoted).toList());
+        putAll(
+                "containers",
+                rules.engineBridges().stream().map(Ipv6Text::quoted).toList());
         putAll("held", rules.boundPorts());
         putAll("selves", rules.tasks().stream().map(task -> task + " . " + task).toList());
     }

@@ -60,7 +60,10 @@ final class KernelTable {
                 List.of(new PortRules("tcp", Optional.empty(), 1, true, target, 1, target)),
                 Immutable.sorted(List.<Ipv4Address>of()));
         var _ = nft.run(
-                TableContent.of(table, transitInterface, rules, false).ruleset().replaceScript(pickFirstTarget), "-c", "-f", "-");
+                TableContent.of(table, transitInterface, rules, false).ruleset().replaceScript(pickFirstTarget),
+                "-c",
+                "-f",
+                "-");
     }
 
     /** Whether the table exists in the kernel, possibly from an earlier run of the daemon. */
@@ -102,7 +105,8 @@ final class KernelTable {
             return next;
         } catch (IOException failure) {
             var withoutTimeouts = TableContent.of(table, transitInterface, rules, false);
-            if (!supportsConnectionTimeouts || !tryApply(withoutTimeouts.ruleset().replaceScript(pickFirstTarget))) {
+            if (!supportsConnectionTimeouts
+                    || !tryApply(withoutTimeouts.ruleset().replaceScript(pickFirstTarget))) {
                 throw failure;
             }
             LOG.warn("the kernel does not support per-connection timeouts; half-closed connections expire after "

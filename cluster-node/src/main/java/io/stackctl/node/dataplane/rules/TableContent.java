@@ -50,7 +50,9 @@ record TableContent(NodeRules rules, boolean supportsConnectionTimeouts, Ruleset
                 supportsConnectionTimeouts,
                 new Ruleset(
                         ruleset.table(),
-                        sameSkeleton ? ruleset.skeleton() : TableText.skeleton(transitInterface, after, supportsConnectionTimeouts),
+                        sameSkeleton
+                                ? ruleset.skeleton()
+                                : TableText.skeleton(transitInterface, after, supportsConnectionTimeouts),
                         change.balancers,
                         change.elements));
     }
@@ -188,7 +190,8 @@ record TableContent(NodeRules rules, boolean supportsConnectionTimeouts, Ruleset
             if (!port.transitTargets().isEmpty()) {
                 put("passed", port.protocol() + " . " + port.transitPort(), "goto " + transitChain(port));
             }
-            port.vipsThatHoldConnections().forEach(service -> put("waiting", service.toString(), Integer.toString(port.number())));
+            port.vipsThatHoldConnections()
+                    .forEach(service -> put("waiting", service.toString(), Integer.toString(port.number())));
         }
 
         void updateTasks(NodeRules after) {
@@ -212,8 +215,12 @@ record TableContent(NodeRules rules, boolean supportsConnectionTimeouts, Ruleset
             }
             replace(
                     "containers",
-                    after.engineSubnets().stream().map(engineSubnet -> quoted(engineSubnet.device())).toList());
-            replace("guests", after.engineSubnets().stream().map(EngineSubnet::subnet).toList());
+                    after.engineSubnets().stream()
+                            .map(engineSubnet -> quoted(engineSubnet.device()))
+                            .toList());
+            replace(
+                    "guests",
+                    after.engineSubnets().stream().map(EngineSubnet::subnet).toList());
             var bridges = after.bridges();
             replace(
                     "bridges",

@@ -87,7 +87,9 @@ final class TableText {
                 + chain("asked", "nat hook prerouting priority -110", dnatRules())
                 + chain("refused", "filter hook input priority -10", rejectRules())
                 + chain("unheard", "filter hook output priority -150", dropUnreachableRules())
-                + (supportsConnectionTimeouts ? chain("proxied", "filter hook output priority -150", proxyTimeoutRules()) : "")
+                + (supportsConnectionTimeouts
+                        ? chain("proxied", "filter hook output priority -150", proxyTimeoutRules())
+                        : "")
                 + chain(
                         "fitted",
                         "filter hook forward priority -150",
@@ -120,7 +122,9 @@ final class TableText {
         var zone = others.isEmpty()
                 ? List.<String>of()
                 : List.of("iifname \"%s\" ct original zone set ether saddr map { %s }"
-                        .formatted(transitInterface, byNode(others, node -> Integer.toString(ConnectionMark.nodeNumber(node)))));
+                        .formatted(
+                                transitInterface,
+                                byNode(others, node -> Integer.toString(ConnectionMark.nodeNumber(node)))));
         var transitAction = others.isEmpty()
                 ? "drop"
                 : "ip daddr %s ct mark set ether saddr map { %s } accept"
@@ -178,7 +182,9 @@ final class TableText {
                 + chain(
                         "returned",
                         "filter hook prerouting priority -120",
-                        List.of("iifname \"" + transitInterface + "\" meta mark set 0", "ct direction reply " + restoreMark))
+                        List.of(
+                                "iifname \"" + transitInterface + "\" meta mark set 0",
+                                "ct direction reply " + restoreMark))
                 + chain("back", "route hook output priority -150", List.of("ct direction reply " + restoreMark))
                 // Clear the packet mark, or it would route the encapsulated packet into the tunnel again.
                 + chain(
@@ -228,7 +234,8 @@ final class TableText {
                 // The proxy accepts these connections when the engine blocks forwarding to tasks.
                 "iifname \"" + transitInterface + "\" ct status dnat accept",
                 // Connectivity probes between nodes.
-                "iifname \"" + transitInterface + "\" meta l4proto { tcp, udp } th dport " + ProbeLimits.PORT + " accept",
+                "iifname \"" + transitInterface + "\" meta l4proto { tcp, udp } th dport " + ProbeLimits.PORT
+                        + " accept",
                 "iifname \"" + transitInterface + "\" meta l4proto tcp reject with tcp reset",
                 "iifname \"" + transitInterface + "\" reject",
                 "ip daddr @addresses meta l4proto tcp reject with tcp reset",

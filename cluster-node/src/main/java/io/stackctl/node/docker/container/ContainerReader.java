@@ -68,7 +68,8 @@ public final class ContainerReader {
             if (AnonymousVolumes.isEngineName(name)
                     ? inherited || !named.contains(name)
                     : AnonymousVolumeName.parse(service, name).isPresent()) {
-                volumes.put(AnonymousVolumes.normalizePath(mount.path("Destination").asString("")), name);
+                volumes.put(
+                        AnonymousVolumes.normalizePath(mount.path("Destination").asString("")), name);
             }
         }
         return volumes;

@@ -136,7 +136,9 @@ final class ContainerCalls implements SwarmEndpoints.Group {
         var local = networks.findInEngine(reference)
                 .filter(network -> BackingNetwork.of(network).isEmpty()
                         && network.path("Name").asString("").equals(reference));
-        return local.isPresent() ? Optional.empty() : networks.find(reference).map(NetworkResolver.FoundNetwork::network);
+        return local.isPresent()
+                ? Optional.empty()
+                : networks.find(reference).map(NetworkResolver.FoundNetwork::network);
     }
 
     private Optional<BackingNetwork> existingBacking(String reference) throws ApiException, InterruptedException {
@@ -151,7 +153,8 @@ final class ContainerCalls implements SwarmEndpoints.Group {
     }
 
     /** Returns empty if the engine should handle the reference. Waits for a network that was only just created. */
-    private Optional<BackingNetwork> awaitAttachableBacking(String reference) throws ApiException, InterruptedException {
+    private Optional<BackingNetwork> awaitAttachableBacking(String reference)
+            throws ApiException, InterruptedException {
         var network = clusterNetwork(reference);
         if (network.isEmpty()) {
             return Optional.empty();

@@ -49,8 +49,8 @@ final class ContainerReads implements SwarmEndpoints.Group {
                         filters.with(NETWORK, networks.filterValues(filters.get(NETWORK)))
                                 .json());
             }
-            var containers =
-                    String.join(",", engine.getAndEdit(path.version(), path.segments(), query, networks::translateContainer));
+            var containers = String.join(
+                    ",", engine.getAndEdit(path.version(), path.segments(), query, networks::translateContainer));
             return new ApiResponse.Buffered(
                     200,
                     Bodies.JSON_HEADERS,

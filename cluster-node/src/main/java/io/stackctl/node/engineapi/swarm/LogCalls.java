@@ -111,7 +111,9 @@ final class LogCalls implements SwarmEndpoints.Group {
         try {
             int dot = text.indexOf('.');
             var fraction = dot < 0 ? "" : text.substring(dot + 1);
-            long nanos = fraction.isEmpty() ? 0 : Long.parseLong((fraction + "000000000").substring(0, 9)) % NANOS_PER_SECOND;
+            long nanos = fraction.isEmpty()
+                    ? 0
+                    : Long.parseLong((fraction + "000000000").substring(0, 9)) % NANOS_PER_SECOND;
             return Instant.ofEpochSecond(Long.parseLong(dot < 0 ? text : text.substring(0, dot)), nanos);
         } catch (NumberFormatException | DateTimeException invalid) {
             throw new ApiException(500, "strconv.ParseInt: parsing \"" + text + "\": invalid syntax");

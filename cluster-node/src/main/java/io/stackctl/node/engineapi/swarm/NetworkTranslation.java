@@ -38,7 +38,8 @@ final class NetworkTranslation {
         cluster.assignedNetworks().forEach(network -> specs.put(network.id(), network.spec()));
         var mappings = new ArrayList<NetworkMapping>();
         for (var backing : specs.isEmpty() ? List.<BackingNetwork>of() : engine.backingNetworks()) {
-            Optional.ofNullable(specs.get(backing.network())).ifPresent(spec -> mappings.add(new NetworkMapping(backing, spec)));
+            Optional.ofNullable(specs.get(backing.network()))
+                    .ifPresent(spec -> mappings.add(new NetworkMapping(backing, spec)));
         }
         return new NetworkTranslation(mappings);
     }
@@ -86,8 +87,8 @@ final class NetworkTranslation {
     List<String> filterValues(List<String> values) {
         var engineNames = mappings.stream()
                 .filter(mapping -> values.stream()
-                        .anyMatch(value ->
-                                mapping.spec().name().equals(value) || mapping.id().startsWith(value)))
+                        .anyMatch(value -> mapping.spec().name().equals(value)
+                                || mapping.id().startsWith(value)))
                 .map(mapping -> mapping.backing().engineName());
         return Stream.concat(values.stream(), engineNames).distinct().toList();
     }

@@ -16,7 +16,8 @@ final class SpecHashVersion {
     private SpecHashVersion() {}
 
     static long of(Node node) {
-        return toPositiveVersion(Objects.hash(node.role().name(), node.availability().name(), node.labels()));
+        return toPositiveVersion(
+                Objects.hash(node.role().name(), node.availability().name(), node.labels()));
     }
 
     static long ofLabels(SortedMap<String, String> labels) {

@@ -11,8 +11,6 @@ import io.stackctl.node.store.RaftStore;
 import io.stackctl.node.store.StoreLimits;
 import io.stackctl.spec.Subnet;
 import io.stackctl.template.Value;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

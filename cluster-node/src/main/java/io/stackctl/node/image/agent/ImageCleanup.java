@@ -55,7 +55,11 @@ public final class ImageCleanup implements AutoCloseable {
 
     /** {@code cleanupNeeded} tells whether the cluster allows the cleanup and the engine's disk is low on space. It may block. */
     public ImageCleanup(
-            ContainerRuntime runtime, EngineImages engine, PulledImages pulled, UsedImages used, BooleanSupplier cleanupNeeded) {
+            ContainerRuntime runtime,
+            EngineImages engine,
+            PulledImages pulled,
+            UsedImages used,
+            BooleanSupplier cleanupNeeded) {
         this.runtime = runtime;
         this.engine = engine;
         this.pulled = pulled;

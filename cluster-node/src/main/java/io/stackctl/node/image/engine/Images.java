@@ -242,7 +242,10 @@ public final class Images {
             var stored = StoredReference.parse(key.reference());
             if (stored.isPresent()) {
                 runner.load(
-                        pull, stack, stored.get(), ArchiveConfigs.isArchiveImage(key.reference()) ? fileLoader : loader);
+                        pull,
+                        stack,
+                        stored.get(),
+                        ArchiveConfigs.isArchiveImage(key.reference()) ? fileLoader : loader);
             } else if (key.hasLocalImage()) {
                 runner.refresh(pull, stack, key.reference(), key.credentials());
             } else {

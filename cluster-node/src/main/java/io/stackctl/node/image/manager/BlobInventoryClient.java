@@ -89,7 +89,8 @@ record BlobInventoryClient(Managers managers, ReplicaService localReplica) {
     /** Returns the digests that are in none of the inventories. */
     static List<String> missing(List<Inventory> inventories, List<String> digests) {
         return digests.stream()
-                .filter(digest -> inventories.stream().noneMatch(inventory -> inventory.sizes().containsKey(digest)))
+                .filter(digest -> inventories.stream()
+                        .noneMatch(inventory -> inventory.sizes().containsKey(digest)))
                 .toList();
     }
 

@@ -52,13 +52,17 @@ record ImageCommit(BlobStore store, BlobInventoryClient inventoryClient, Control
                 .toList();
         var localInventory = inventories.getFirst();
         if (localInventory.has(digests)
-                && inventories.stream().filter(inventory -> inventory.has(digests)).count() >= majority) {
+                && inventories.stream()
+                                .filter(inventory -> inventory.has(digests))
+                                .count()
+                        >= majority) {
             return CommitImageReply.newBuilder()
                     .setReference(record(request, localInventory))
                     .addAllWarnings(refusals)
                     .build();
         }
-        if (!localInventory.refusal().isEmpty() || (!refusals.isEmpty() && inventories.size() - refusals.size() < majority)) {
+        if (!localInventory.refusal().isEmpty()
+                || (!refusals.isEmpty() && inventories.size() - refusals.size() < majority)) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("the leader and a majority of managers must store the image, but "
                             + String.join("; ", refusals))

@@ -14,10 +14,12 @@ import java.util.TreeSet;
 final class ImageListing {
     private ImageListing() {}
 
-    static ListImagesReply of(ClusterState state, BlobInventoryClient inventoryClient) throws StatusException, InterruptedException {
+    static ListImagesReply of(ClusterState state, BlobInventoryClient inventoryClient)
+            throws StatusException, InterruptedException {
         var copies = copies(state, inventoryClient);
         var users = ImageCatalog.users(state);
-        var reply = ListImagesReply.newBuilder().setManagers(inventoryClient.managers().count());
+        var reply = ListImagesReply.newBuilder()
+                .setManagers(inventoryClient.managers().count());
         for (var image : state.images()) {
             var blobs = image.blobs();
             reply.addImages(ListedImage.newBuilder()

@@ -58,7 +58,8 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
             BlobErrors.requireDigests(digests);
             var reply = FindBlobsReply.newBuilder();
             try {
-                for (var digest : BlobInventoryClient.missing(inventoryClient.query(digests, BlobInventoryClient.Purpose.HOLD), digests)) {
+                for (var digest : BlobInventoryClient.missing(
+                        inventoryClient.query(digests, BlobInventoryClient.Purpose.HOLD), digests)) {
                     reply.addMissing(BlobMessage.newBuilder().setDigest(digest).setSize(store.partialSize(digest)));
                 }
             } catch (IOException failure) {

@@ -12,15 +12,17 @@ record LastCopyGuard(BlobInventoryClient inventoryClient) {
             // The last manager cannot be demoted anyway, and that error is more helpful.
             return;
         }
-        for (var batch : BlobInventoryClient.batches(inventoryClient.managers().state().get())) {
+        for (var batch :
+                BlobInventoryClient.batches(inventoryClient.managers().state().get())) {
             var inventories = inventoryClient.query(batch, BlobInventoryClient.Purpose.LIST);
             var others = inventories.stream()
                     .filter(inventory -> !inventory.manager().equals(demoted))
                     .toList();
             if (!BlobInventoryClient.missing(others, batch).equals(BlobInventoryClient.missing(inventories, batch))) {
                 throw Status.FAILED_PRECONDITION
-                        .withDescription("manager " + inventoryClient.managers().name(demoted) + " has the only copy of an"
-                                + " image; wait until stackctl image ls shows more copies, or use --force")
+                        .withDescription(
+                                "manager " + inventoryClient.managers().name(demoted) + " has the only copy of an"
+                                        + " image; wait until stackctl image ls shows more copies, or use --force")
                         .asException();
             }
         }

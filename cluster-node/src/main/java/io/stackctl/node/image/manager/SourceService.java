@@ -34,7 +34,11 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
     private final BlobSender sender;
     private final ImageStorage.FreshState freshState;
 
-    SourceService(BlobStore store, BlobInventoryClient inventoryClient, BlobFetcher fetcher, ImageStorage.FreshState freshState) {
+    SourceService(
+            BlobStore store,
+            BlobInventoryClient inventoryClient,
+            BlobFetcher fetcher,
+            ImageStorage.FreshState freshState) {
         this.store = store;
         this.inventoryClient = inventoryClient;
         this.fetcher = fetcher;

@@ -10,12 +10,12 @@ import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.node.member.ClusterInit;
 import io.stackctl.node.member.ClusterRestore;
+import io.stackctl.node.member.ClusterServiceRouter;
 import io.stackctl.node.member.CurrentMembership;
 import io.stackctl.node.member.Departure;
 import io.stackctl.node.member.Departures;
 import io.stackctl.node.member.Membership;
 import io.stackctl.node.member.MembershipReplies;
-import io.stackctl.node.member.ClusterServiceRouter;
 import io.stackctl.node.member.identity.DaemonRefusals;
 import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.store.DataKeys;
@@ -85,7 +85,8 @@ public final class MembershipOperations {
         });
     }
 
-    public MoveNodeReply changeAddress(MoveNodeRequest request) throws StoreException, StatusException, InterruptedException {
+    public MoveNodeReply changeAddress(MoveNodeRequest request)
+            throws StoreException, StatusException, InterruptedException {
         return current.exclusively(() -> {
             var before = current.locked()
                     .or(() -> current.get().map(Membership::identity))

@@ -26,7 +26,8 @@ import java.util.Optional;
  * @param manager the manager to contact; empty to use the known managers
  * @param routingMode how the node routes published ports; empty for no change
  */
-public record NodeAddressChange(NodeIdentity identity, Optional<PeerAddress> manager, Optional<ClientPath> routingMode) {
+public record NodeAddressChange(
+        NodeIdentity identity, Optional<PeerAddress> manager, Optional<ClientPath> routingMode) {
     /** Validates the request before anything changes. */
     public static NodeAddressChange of(MoveNodeRequest request, NodeIdentity before) throws StatusException {
         try {

@@ -42,7 +42,8 @@ public final class HostAddresses {
      * @param listen the listen address, which supplies the default port, and the default host if it is a specific
      *     address
      */
-    public static PeerAddress resolveAdvertiseAddress(String requested, PeerAddress listen) throws InvalidAddressException {
+    public static PeerAddress resolveAdvertiseAddress(String requested, PeerAddress listen)
+            throws InvalidAddressException {
         if (requested.isEmpty()) {
             return new PeerAddress(isSpecificAddress(listen.host()) ? listen.host() : autodetect(), listen.port());
         }

@@ -79,7 +79,11 @@ public final class SecretsDirectory {
             // Deleting the mount point also removes the tmpfs from running containers that mounted the run directory.
             Files.delete(link);
         } catch (IOException inUse) {
-            LOG.warn("cannot remove {}; tasks that mount {} may still see secrets: {}", link, absoluteRunDirectory, inUse.toString());
+            LOG.warn(
+                    "cannot remove {}; tasks that mount {} may still see secrets: {}",
+                    link,
+                    absoluteRunDirectory,
+                    inUse.toString());
         }
     }
 

@@ -185,8 +185,8 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
             throws RuntimeFailure, IOException {
         for (var container : engine.mountingContainers(volume)) {
             if (container.running() && conflicts.test(container)) {
-                throw new IOException("volume " + volume + " is in use by " + (container.isTask() ? "task " : "container ")
-                        + container.name() + "; " + remedy);
+                throw new IOException("volume " + volume + " is in use by "
+                        + (container.isTask() ? "task " : "container ") + container.name() + "; " + remedy);
             }
         }
     }

@@ -87,7 +87,8 @@ public final class DockerVolumes implements EngineVolumes {
             if (!mounting.isTask() || mounting.running()) {
                 throw new RuntimeFailure(
                         RuntimeFailure.Kind.CONFLICT,
-                        "volume " + name + " is mounted by container " + mounting.name() + "; remove the container first");
+                        "volume " + name + " is mounted by container " + mounting.name()
+                                + "; remove the container first");
             }
         }
         for (var mounting : containers) {

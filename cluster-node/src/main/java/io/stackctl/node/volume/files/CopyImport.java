@@ -120,7 +120,11 @@ public final class CopyImport {
             boolean canUseOriginalName = !VolumeWriter.exists(directory, name)
                     || (original.isPresent() && directory.hasMatchingEntry(name, original.get()));
             VolumeWriter.put(
-                    directory, canUseOriginalName ? name : volume.savedName(directory, path), source.owner(), source.mode(), content);
+                    directory,
+                    canUseOriginalName ? name : volume.savedName(directory, path),
+                    source.owner(),
+                    source.mode(),
+                    content);
         }
     }
 

@@ -133,7 +133,8 @@ public final class ProjectSync {
                 // A rename replaces a file atomically, but cannot replace a directory or put one in a file's place.
                 boolean replaceableByRename =
                         !(entry instanceof ArchiveEntry.Directory) && !VolumeWriter.isDirectory(directory, name);
-                if (!isFromProject(directory, entry.path()) || !(replaceableByRename || tryDelete(directory, entry.path()))) {
+                if (!isFromProject(directory, entry.path())
+                        || !(replaceableByRename || tryDelete(directory, entry.path()))) {
                     volume.renameAside(directory, entry.path());
                 }
             }

@@ -32,7 +32,8 @@ final class EmptyVolumes {
             return losses;
         }
         var query = VolumeQuery.newBuilder().addAllNames(names).setDiscover(true);
-        var found = nodes.queryAllNodes(query.build(), VolumeLimits.DISCOVERY_TIMEOUT).volumes();
+        var found = nodes.queryAllNodes(query.build(), VolumeLimits.DISCOVERY_TIMEOUT)
+                .volumes();
         return losses.stream()
                 .filter(loss -> {
                     var copies = copies(state, loss);

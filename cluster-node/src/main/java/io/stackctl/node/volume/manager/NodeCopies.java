@@ -28,7 +28,12 @@ public record NodeCopies(ClusterState state, NodeId node, SortedMap<String, Engi
      *     fails if their data was lost
      */
     public static NodeCopies query(
-            ClusterState state, VolumeNodes nodes, NodeId node, List<String> volumes, boolean isSource, AbortCheck abortCheck)
+            ClusterState state,
+            VolumeNodes nodes,
+            NodeId node,
+            List<String> volumes,
+            boolean isSource,
+            AbortCheck abortCheck)
             throws StatusException, InterruptedException {
         var users = VolumeUsers.of(state);
         for (var name : volumes) {

@@ -77,7 +77,8 @@ public final class VolumeListing {
                 .values()
                 .filter(task -> task.node().isPresent() && task.volumeWait().isPresent())
                 .forEach(task -> VolumeNames.nonDisposable(state.spec(task.spec()), task.slot())
-                        .forEach(name -> awaitedVolumes.computeIfAbsent(name, _ -> new TreeSet<>())
+                        .forEach(name -> awaitedVolumes
+                                .computeIfAbsent(name, _ -> new TreeSet<>())
                                 .add(task.node().orElseThrow())));
         return awaitedVolumes;
     }
@@ -91,8 +92,11 @@ public final class VolumeListing {
         if (caller.grant().isAdmin()) {
             return all;
         }
-        var services =
-                caller.visibleState(state).services().values().map(Service::name).collect(Collectors.toSet());
+        var services = caller.visibleState(state)
+                .services()
+                .values()
+                .map(Service::name)
+                .collect(Collectors.toSet());
         var reply = all.toBuilder().clearVolumes();
         all.getVolumesList().stream()
                 .filter(volume -> caller.grant().covers(volume.getStack()))

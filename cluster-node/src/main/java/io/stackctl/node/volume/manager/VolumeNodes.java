@@ -138,7 +138,8 @@ public final class VolumeNodes {
      * volume.
      */
     void acceptCurrentData(NodeId node, String name) throws StatusException, InterruptedException {
-        if (session(node, VolumeReasons.name(publisher.state(), node), () -> {}).maxLogFormat() >= LOSS_DETECTION_FORMAT) {
+        if (session(node, VolumeReasons.name(publisher.state(), node), () -> {}).maxLogFormat()
+                >= LOSS_DETECTION_FORMAT) {
             try (var call = open(node, VolumeCommand.newBuilder().setAccept(name), () -> {})) {
                 call.finish();
             }

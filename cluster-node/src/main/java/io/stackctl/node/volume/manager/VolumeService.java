@@ -104,7 +104,8 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                 .isEmpty()) {
             return false;
         }
-        var results = nodes.queryAllNodes(VolumeQuery.newBuilder().addNames(name).build(), VolumeLimits.DISCOVERY_TIMEOUT);
+        var results =
+                nodes.queryAllNodes(VolumeQuery.newBuilder().addNames(name).build(), VolumeLimits.DISCOVERY_TIMEOUT);
         return !results.failures().isEmpty()
                 || results.volumes().values().stream().anyMatch(found -> !found.isEmpty());
     }

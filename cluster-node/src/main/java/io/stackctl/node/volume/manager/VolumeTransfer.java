@@ -81,7 +81,8 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
             var _ = new NodeCopies(state, node, nodes.list(node, query, client)).require(name);
             nodes.acceptCurrentData(node, name);
         }
-        client.reportCommitted("Volume " + name + " is already on node " + hostname + "; its tasks use that copy as it is");
+        client.reportCommitted(
+                "Volume " + name + " is already on node " + hostname + "; its tasks use that copy as it is");
     }
 
     private void useExisting(MoveVolumeRequest request, Optional<NodeId> from, NodeId to, List<String> volumes)
@@ -119,7 +120,8 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
             lease.begin(Optional.of(from), target.nonEmptyVolumes());
             var sourceAfterStop = NodeCopies.query(state, nodes, from, volumes, false, lease);
             for (var name : volumes) {
-                if (!sourceAfterStop.found().containsKey(name) && !target.nonEmptyVolumes().contains(name)) {
+                if (!sourceAfterStop.found().containsKey(name)
+                        && !target.nonEmptyVolumes().contains(name)) {
                     // Its task was placed but never started, so only the location moves.
                     continue;
                 }

@@ -54,7 +54,8 @@ class ResticTest {
         assertThat(entries("new/keys"))
                 .hasSize(2)
                 .anyMatch(key -> key.startsWith(first.forNodes().getKeyId()));
-        assertThat(Restic.prepare(owner, true)).isEqualTo(new Restic.PreparedRepository(first.id(), first.forNodes(), false));
+        assertThat(Restic.prepare(owner, true))
+                .isEqualTo(new Restic.PreparedRepository(first.id(), first.forNodes(), false));
     }
 
     @Test
@@ -151,7 +152,8 @@ class ResticTest {
                             .build()))
                     .hasMessageContaining(name + " is not allowed");
         }
-        assertThat(Restic.withoutCredentials("rest:https://me:p@ss/word@example.com/a")).isEqualTo("rest:https://example.com/a");
+        assertThat(Restic.withoutCredentials("rest:https://me:p@ss/word@example.com/a"))
+                .isEqualTo("rest:https://example.com/a");
         assertThat(AccessRules.redact(at("rest:https://me:s3cret/x@example.com"), "invalid port :s3cret"))
                 .doesNotContain("s3cret");
     }

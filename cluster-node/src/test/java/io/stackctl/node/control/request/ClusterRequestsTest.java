@@ -27,7 +27,8 @@ class ClusterRequestsTest {
 
         assertThat(diskLimits(upgraded, on, Optional.empty())).isEqualTo("true false");
         assertThat(diskLimits(upgraded, Optional.empty(), on)).isEqualTo("false true");
-        assertThat(diskLimits(upgraded.withLogRotation(true).withImageCleanup(true), Optional.of(false), Optional.empty()))
+        assertThat(diskLimits(
+                        upgraded.withLogRotation(true).withImageCleanup(true), Optional.of(false), Optional.empty()))
                 .isEqualTo("false true");
         assertThat(diskLimits(upgraded.withFormat(7), on, Optional.empty()))
                 .contains("until all managers are upgraded");

@@ -38,7 +38,8 @@ class HeartbeatIntervalTest {
         var nodeStates = new Pictures(idle.state(), placed, idle.names(), idle.frontends(), idle.common());
 
         assertThat(HeartbeatInterval.scaledToClusterSize(nodeStates, NODE)).isEqualTo(Limits.HEARTBEAT_INTERVAL);
-        assertThat(HeartbeatInterval.scaledToClusterSize(nodeStates, LargeCluster.nodeId(1))).isEqualTo(Duration.ofSeconds(4));
+        assertThat(HeartbeatInterval.scaledToClusterSize(nodeStates, LargeCluster.nodeId(1)))
+                .isEqualTo(Duration.ofSeconds(4));
     }
 
     @Test

@@ -179,7 +179,8 @@ final class BindTest {
     @Test
     void onlyAnotherProgramIsAHolder() throws IOException {
         try (var _ = new ServerSocket(port)) {
-            assertThat(proxy.describePortUser(tcp(port))).contains("port " + port + "/tcp is in use (0.0.0.0)" + byUs());
+            assertThat(proxy.describePortUser(tcp(port)))
+                    .contains("port " + port + "/tcp is in use (0.0.0.0)" + byUs());
         }
         var ofAnotherNode = new PublishedPort(Optional.of(InetAddress.ofLiteral("203.0.113.9")), port, Protocol.TCP);
         assertThat(proxy.describePortUser(ofAnotherNode)).isEmpty();

@@ -53,7 +53,8 @@ class NodeAddressChangeTest {
         var here = node("0.0.0.0:2377", ":2377");
         var request = MoveNodeRequest.newBuilder().setDataPathAddress("203.0.113.7");
         assertThatThrownBy(() -> NodeAddressChange.of(request.build(), here)).hasMessageContaining("behind NAT");
-        assertThat(NodeAddressChange.of(request.setAdvertiseAddress("203.0.113.7").build(), here)
+        assertThat(NodeAddressChange.of(
+                                request.setAdvertiseAddress("203.0.113.7").build(), here)
                         .identity())
                 .isEqualTo(node("0.0.0.0:2377", "203.0.113.7:2377"));
     }
@@ -63,7 +64,8 @@ class NodeAddressChangeTest {
         var here = node("0.0.0.0:2377", "192.0.2.1:2377");
         var nowhere =
                 MoveNodeRequest.newBuilder().setAdvertiseAddress("0.0.0.0").build();
-        assertThatThrownBy(() -> NodeAddressChange.of(nowhere, here)).hasMessageContaining("must be a non-zero IP address");
+        assertThatThrownBy(() -> NodeAddressChange.of(nowhere, here))
+                .hasMessageContaining("must be a non-zero IP address");
         var nobody = MoveNodeRequest.newBuilder().setManager(":2377").build();
         assertThatThrownBy(() -> NodeAddressChange.of(nobody, here)).hasMessageContaining("expected HOST:PORT");
     }

@@ -111,9 +111,7 @@ class JoinConnectivityCheckTest {
                 InProcessServerBuilder.forName(name).addService(manager).build().start();
         var channel = InProcessChannelBuilder.forName(name).build();
         try {
-            return new JoinConnectivityCheck(
-                            new NodeId(SELF), ManagerChannels.fixed(() -> channel), others)
-                    .warning();
+            return new JoinConnectivityCheck(new NodeId(SELF), ManagerChannels.fixed(() -> channel), others).warning();
         } finally {
             channel.shutdownNow();
             server.shutdownNow();

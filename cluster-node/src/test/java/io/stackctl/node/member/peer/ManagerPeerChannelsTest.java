@@ -34,7 +34,8 @@ class ManagerPeerChannelsTest {
     @TempDir
     private Path directory;
 
-    private ManagerPeerChannels channels(EventLoops loops, NodeCredentials own, Optional<String> byState) throws IOException {
+    private ManagerPeerChannels channels(EventLoops loops, NodeCredentials own, Optional<String> byState)
+            throws IOException {
         var here = new PeerAddress("127.0.0.1", 2377);
         return new ManagerPeerChannels(
                 new NodeIdentity(CLUSTER, SELF, 1, here, here),

@@ -94,7 +94,9 @@ final class ContainerReader {
         }
         // Inspect omits invalid nameservers that came from a compose file. If a client sends back only the valid ones,
         // keep the stored list, so that no task is replaced.
-        return servers.equals(previous.naming().validServers()) ? previous.naming().servers() : servers;
+        return servers.equals(previous.naming().validServers())
+                ? previous.naming().servers()
+                : servers;
     }
 
     private Naming naming(RequestObject container) throws SpecException {

@@ -211,8 +211,9 @@ public final class RequestObject {
         objects.forEach((name, child) -> acceptedFields.put(name, child.acceptedFields()));
         lists.forEach((name, children) -> acceptedFields.put(
                 name,
-                new Value.Items(
-                        children.stream().<Value>map(RequestObject::acceptedFields).toList())));
+                new Value.Items(children.stream()
+                        .<Value>map(RequestObject::acceptedFields)
+                        .toList())));
         acceptedFields.keySet().removeIf(name -> !has(name));
         return new Value.Struct(acceptedFields);
     }

@@ -138,7 +138,9 @@ public final class SubmittedJson {
             String parent, Value.Struct sent, Value.Struct normalized, Map<String, String> differences) {
         normalized.fields().forEach((name, value) -> {
             boolean optional = value instanceof Value.Struct || (OPTIONAL_SCALARS.contains(name) && value.truth());
-            if (optional && !sent.fields().containsKey(name) && !ALWAYS_NORMALIZED_PATHS.contains(parent + "/" + name)) {
+            if (optional
+                    && !sent.fields().containsKey(name)
+                    && !ALWAYS_NORMALIZED_PATHS.contains(parent + "/" + name)) {
                 differences.put(parent + "/" + name, Json.compact(Value.of(List.of(digest(value)))));
             }
         });

@@ -50,7 +50,8 @@ public final class ClientCertificate {
     /** Reads a client certificate file. Every error message names the file. */
     public static ClientCertificate read(Path file) throws ClusterException {
         try (var in = Files.newInputStream(file)) {
-            return parse(new String(in.readNBytes(Limits.MAX_CERTIFICATE_BYTES), StandardCharsets.UTF_8), file.toString());
+            return parse(
+                    new String(in.readNBytes(Limits.MAX_CERTIFICATE_BYTES), StandardCharsets.UTF_8), file.toString());
         } catch (NoSuchFileException missing) {
             throw refused("client certificate file " + file + " does not exist");
         } catch (IOException failure) {

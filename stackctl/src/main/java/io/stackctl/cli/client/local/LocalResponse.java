@@ -15,7 +15,8 @@ final class LocalResponse {
     static final int PREFIX_BYTES = 5;
 
     private static final Metadata.Key<String> STATUS = Metadata.Key.of("grpc-status", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Metadata.Key<String> STATUS_MESSAGE = Metadata.Key.of("grpc-message", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> STATUS_MESSAGE =
+            Metadata.Key.of("grpc-message", Metadata.ASCII_STRING_MARSHALLER);
 
     private final int maxBytes;
     private final int maxMetadataBytes;

@@ -73,7 +73,8 @@ public final class AccessOptions {
         return new BackupClient.Access(location, passphrase.read(context, confirm), credentials, certificate);
     }
 
-    private static Map<String, String> fromEnvironmentOrPrompt(CommandContext context, String location) throws CommandException {
+    private static Map<String, String> fromEnvironmentOrPrompt(CommandContext context, String location)
+            throws CommandException {
         var backend = BACKENDS.get(location.split(":", 2)[0]);
         if (backend == null) {
             return Map.of();

@@ -1,8 +1,8 @@
 package io.stackctl.cli.commands.content;
 
 import io.stackctl.cli.client.state.ContentKind;
-import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandTreeNode;
 import java.util.List;
 import java.util.function.BiFunction;
 import picocli.CommandLine.Model.CommandSpec;

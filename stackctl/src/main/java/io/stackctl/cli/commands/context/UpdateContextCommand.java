@@ -54,7 +54,8 @@ public final class UpdateContextCommand implements Callable<Integer> {
         var host = hostOption.isEmpty() ? before.host() : GlobalOptions.parseHost(hostOption);
         certificate.check(context, Optional.of(host));
         if (renew
-                && (certificate.hasIssuerAddress() || !context.globals().certificate.isEmpty())) {
+                && (certificate.hasIssuerAddress()
+                        || !context.globals().certificate.isEmpty())) {
             throw CommandException.error("--renew cannot be combined with --certificate or --certificate-from");
         }
         var after = new NamedContext(name, description.orElse(before.description()), host);

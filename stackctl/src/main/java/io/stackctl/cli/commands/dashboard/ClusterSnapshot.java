@@ -38,7 +38,9 @@ final class ClusterSnapshot {
                         "nodes",
                         JsonValues.list(response.nodes().stream()
                                 .map(node -> node(node, tasks, members)
-                                        .put("since", JsonValues.time(stateSince(node, members, problemStartTimes, now))))))
+                                        .put(
+                                                "since",
+                                                JsonValues.time(stateSince(node, members, problemStartTimes, now))))))
                 // A client sees only the stacks that its role covers, so read-only access depends on the role alone,
                 // not on the stack.
                 .put("readOnly", Value.of(!members.grant().role().includes(Grant.Role.DEPLOY)))
@@ -59,10 +61,12 @@ final class ClusterSnapshot {
      * Returns when the node entered its current state. The cluster does not record when a manager stopped responding to
      * the leader, so the outage is dated from when the dashboard first sees it.
      */
-    private static Instant stateSince(Node node, Responses.Nodes members, ProblemStartTimes problemStartTimes, Instant now) {
+    private static Instant stateSince(
+            Node node, Responses.Nodes members, ProblemStartTimes problemStartTimes, Instant now) {
         boolean isRecorded = node.status().state() != Node.State.READY || Lag.of(node) != Lag.NONE;
         return isRecorded || members.isReachable(node)
-                ? problemStartTimes.earliestStart(node.id().value(), node.status().state() + " " + Lag.of(node), node.updatedAt())
+                ? problemStartTimes.earliestStart(
+                        node.id().value(), node.status().state() + " " + Lag.of(node), node.updatedAt())
                 : problemStartTimes.earliestStart(node.id().value(), "unreachable", now);
     }
 

@@ -162,7 +162,8 @@ public final class DashboardServer implements AutoCloseable {
         send(exchange, 200, "application/json", Json.compact(value));
     }
 
-    private static void sendOrNotFound(HttpExchange exchange, Optional<Value> value, String subject) throws IOException {
+    private static void sendOrNotFound(HttpExchange exchange, Optional<Value> value, String subject)
+            throws IOException {
         if (value.isPresent()) {
             sendJson(exchange, value.get());
         } else {

@@ -87,8 +87,8 @@ final class ServiceFields {
         health.since()
                 .ifPresent(since -> fields.put(
                         "since",
-                        JsonValues.time(
-                                problemStartTimes.earliestStart(service.service().id().value(), health.state(), since))));
+                        JsonValues.time(problemStartTimes.earliestStart(
+                                service.service().id().value(), health.state(), since))));
         health.failedTask()
                 .ifPresent(task -> fields.object(
                         "task",

@@ -142,7 +142,8 @@ final class UsageHistory implements AutoCloseable {
                     service.stackName().ifPresent(stack -> keys.add("stack/" + stack));
                     task.node().ifPresent(node -> keys.add("node/" + node.value()));
                     // Interned, because every sample in the history repeats the same keys.
-                    keys.forEach(key -> sums.merge(key.intern(), new UsageTotal(usage.cpus(), usage.memory()), UsageTotal::plus));
+                    keys.forEach(key ->
+                            sums.merge(key.intern(), new UsageTotal(usage.cpus(), usage.memory()), UsageTotal::plus));
                 });
             }
         }

@@ -25,7 +25,8 @@ final class BackupChecks {
                         "restores",
                         restore.text(),
                         (restore.noBackup() ? "" : "correct the cause, and the restore continues; ")
-                                + "to start without the data, run stackctl backup restore --cancel " + restore.volume())));
+                                + "to start without the data, run stackctl backup restore --cancel "
+                                + restore.volume())));
         return findings;
     }
 

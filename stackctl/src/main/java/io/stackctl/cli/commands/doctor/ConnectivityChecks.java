@@ -62,7 +62,8 @@ public final class ConnectivityChecks {
                         CHECK,
                         name(member.node()) + " was not tested: " + member.problem(),
                         "check its daemon's log; the host needs iproute2, nftables and kernel support for VXLAN")));
-        groupFailures(path -> path.tunnelTested() && !path.responded()).forEach(group -> findings.add(packetLoss(group)));
+        groupFailures(path -> path.tunnelTested() && !path.responded())
+                .forEach(group -> findings.add(packetLoss(group)));
         groupFailures(path -> path.responded() && path.largestPacket() < path.mtu())
                 .forEach(group -> findings.add(mtuTooSmall(group)));
         groupFailures(path -> path.responded()

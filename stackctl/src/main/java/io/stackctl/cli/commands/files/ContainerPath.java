@@ -24,7 +24,9 @@ record ContainerPath(String target, String path, boolean contentsOnly) {
         boolean contentsOnly = absolute.endsWith(CONTENTS_SUFFIX);
         return Optional.of(new ContainerPath(
                 text.substring(0, colon),
-                contentsOnly ? absolute.substring(0, Math.max(1, absolute.length() - CONTENTS_SUFFIX.length())) : absolute,
+                contentsOnly
+                        ? absolute.substring(0, Math.max(1, absolute.length() - CONTENTS_SUFFIX.length()))
+                        : absolute,
                 contentsOnly));
     }
 

@@ -43,7 +43,8 @@ final class Unpacker {
             if (first == null) {
                 throw new IOException("the container sent an empty archive");
             }
-            var unpacker = new Unpacker(destination.resolve(first.isDirectory()), stripTrailingSlashes(first.getName()));
+            var unpacker =
+                    new Unpacker(destination.resolve(first.isDirectory()), stripTrailingSlashes(first.getName()));
             for (var entry = first; entry != null; entry = archive.getNextEntry()) {
                 unpacker.add(archive, entry, unpacker.path(entry.getName()));
             }

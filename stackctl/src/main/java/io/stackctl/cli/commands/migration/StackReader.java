@@ -87,7 +87,13 @@ final class StackReader {
                 secretNames.stream().filter(name -> !secrets.containsKey(name)).toList(),
                 configNames.stream().filter(name -> !configs.containsKey(name)).toList());
         return new ImportedStack(
-                spec, configs, secrets, sharedSecretsAndConfigs, sharedNetworks, Conflicts.of(services), List.copyOf(notes));
+                spec,
+                configs,
+                secrets,
+                sharedSecretsAndConfigs,
+                sharedNetworks,
+                Conflicts.of(services),
+                List.copyOf(notes));
     }
 
     private static Stream<String> names(List<FileReference> files) {

@@ -70,7 +70,9 @@ public final class PruneNetworksCommand implements Callable<Integer> {
     private Instant until(Filters filters) throws CommandException {
         var until = Instant.MAX;
         for (var value : filters.values("until")) {
-            until = LogsCommand.parseTime(value, context.clock().instant()).filter(until::isAfter).orElse(until);
+            until = LogsCommand.parseTime(value, context.clock().instant())
+                    .filter(until::isAfter)
+                    .orElse(until);
         }
         return until;
     }

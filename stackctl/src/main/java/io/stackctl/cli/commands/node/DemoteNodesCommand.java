@@ -27,7 +27,8 @@ public final class DemoteNodesCommand implements Callable<Integer> {
 
     @Option(
             names = "--force",
-            description = "Demote a manager even if the remaining managers would have no quorum, or would lack a stored image")
+            description =
+                    "Demote a manager even if the remaining managers would have no quorum, or would lack a stored image")
     private boolean force;
 
     public DemoteNodesCommand(CommandContext context) {

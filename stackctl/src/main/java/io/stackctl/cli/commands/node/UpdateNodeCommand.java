@@ -50,7 +50,8 @@ public final class UpdateNodeCommand implements Callable<Integer> {
 
     @Option(
             names = "--force",
-            description = "Demote a manager even if the remaining managers would have no quorum, or would lack a stored image")
+            description =
+                    "Demote a manager even if the remaining managers would have no quorum, or would lack a stored image")
     private boolean force;
 
     @Option(names = "--wait", description = "Wait until the node has no more tasks (requires --availability drain)")

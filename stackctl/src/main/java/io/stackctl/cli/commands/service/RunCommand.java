@@ -132,7 +132,8 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     }
 
     /** Treats a bare name that resembles a service's name as a typo, rather than run an unrelated public image. */
-    private void rejectMistypedServiceName(ClusterClient client) throws CommandException, ClusterException, InterruptedException {
+    private void rejectMistypedServiceName(ClusterClient client)
+            throws CommandException, ClusterException, InterruptedException {
         if (!BARE_NAME.matcher(source).matches()) {
             return;
         }

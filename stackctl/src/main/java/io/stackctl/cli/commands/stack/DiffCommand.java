@@ -92,7 +92,8 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
         var settings = new Requests.DeploySettings("", Optional.empty(), 0);
         var request = input.request(context, stack, allowPending, "", settings);
         try (var client = context.connect()) {
-            var preview = client.plan(input.buildAndUpload(context, client, request, ProjectImages.Delivery.NONE, false));
+            var preview =
+                    client.plan(input.buildAndUpload(context, client, request, ProjectImages.Delivery.NONE, false));
             var plan = preview.plan();
             var notes = Stream.concat(
                             input.notes().stream(),

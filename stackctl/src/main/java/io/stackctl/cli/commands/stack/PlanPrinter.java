@@ -66,7 +66,8 @@ public final class PlanPrinter {
     /** Returns the lines of the plan. The {@code dataLoss} lines are inserted before the summary. */
     private List<String> print(List<String> dataLoss) {
         if (plan.to() == plan.from()) {
-            lines.add(plan.stack() + "  revision " + plan.from() + ", " + Expectation.unchangedMessage(uncheckedServices));
+            lines.add(plan.stack() + "  revision " + plan.from() + ", "
+                    + Expectation.unchangedMessage(uncheckedServices));
             addUnchanged();
             addDrift();
             lines.addAll(notes);

@@ -82,7 +82,8 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand 
                         List.of(stack),
                         "rollback",
                         text -> printer.showMessage(text, context.clock().instant()))) {
-            var started = client.rollback(stack, targetRevision, StackInput.author(context), message, allowPending, lock);
+            var started =
+                    client.rollback(stack, targetRevision, StackInput.author(context), message, allowPending, lock);
             DataLossText.print(started.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();

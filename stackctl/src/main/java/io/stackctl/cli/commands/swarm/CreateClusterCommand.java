@@ -4,10 +4,10 @@ import io.stackctl.cli.commands.doctor.DoctorCommand;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.GlobalOptions;
-import io.stackctl.cli.provision.SshSessions;
 import io.stackctl.cli.provision.NodeSetup;
 import io.stackctl.cli.provision.PackageOptions;
 import io.stackctl.cli.provision.PlanOptions;
+import io.stackctl.cli.provision.SshSessions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -59,7 +59,8 @@ public final class CreateClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var logins = new SshSessions(context)) {
-            if (!new NodeSetup(context, logins, packages, approval, networkInterface).create(name, SshSessions.parse(hosts))) {
+            if (!new NodeSetup(context, logins, packages, approval, networkInterface)
+                    .create(name, SshSessions.parse(hosts))) {
                 return ExitCode.SUCCESS.number();
             }
         }

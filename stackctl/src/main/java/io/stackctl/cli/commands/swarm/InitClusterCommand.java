@@ -158,7 +158,8 @@ public final class InitClusterCommand implements Callable<Integer> {
             var client = connection.client();
             if (!(address.advertise + address.listen + dataPath.address).isEmpty()) {
                 var _ = client.swarm()
-                        .updateLocalNode(new SwarmClient.LocalNodeUpdate(address.advertise, address.listen, "", "", dataPath.address));
+                        .updateLocalNode(new SwarmClient.LocalNodeUpdate(
+                                address.advertise, address.listen, "", "", dataPath.address));
             }
             RecoverClusterCommand.recover(context, client);
         }

@@ -113,8 +113,8 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         }
     }
 
-    private DisasterRecoveryClient.RestoreResult restore(ClusterClient client, DisasterRecoveryClient.RepositorySource source)
-            throws Exception {
+    private DisasterRecoveryClient.RestoreResult restore(
+            ClusterClient client, DisasterRecoveryClient.RepositorySource source) throws Exception {
         var status = client.status();
         try {
             return client.disasterRecovery()

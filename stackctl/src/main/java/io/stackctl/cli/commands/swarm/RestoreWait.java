@@ -95,7 +95,8 @@ final class RestoreWait {
 
     private Optional<ExitCode> pollServices(List<BackupOverview.Restore> withoutBackup)
             throws ClusterException, InterruptedException {
-        var lostVolumes = withoutBackup.stream().map(BackupOverview.Restore::volume).collect(Collectors.toSet());
+        var lostVolumes =
+                withoutBackup.stream().map(BackupOverview.Restore::volume).collect(Collectors.toSet());
         var lines = new ArrayList<>(
                 withoutBackup.stream().map(BackupOverview.Restore::text).toList());
         var response = client.tasks(Optional.empty(), List.of());
@@ -140,7 +141,8 @@ final class RestoreWait {
                 .toList();
         return alive.stream()
                 .allMatch(task -> task.phase() != Phase.RUNNING
-                        || ((staleStatusCountdown.hasExpired() || task.status().at().isAfter(takenAt))
+                        || ((staleStatusCountdown.hasExpired()
+                                        || task.status().at().isAfter(takenAt))
                                 && nodes.stream()
                                         .anyMatch(node -> node.status().state() == Node.State.READY
                                                 && task.node().equals(Optional.of(node.id())))));

@@ -5,9 +5,9 @@ import io.stackctl.cli.commands.doctor.DoctorCommand;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.provision.ClusterUpgrade;
-import io.stackctl.cli.provision.SshSessions;
 import io.stackctl.cli.provision.PackageOptions;
 import io.stackctl.cli.provision.PlanOptions;
+import io.stackctl.cli.provision.SshSessions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,8 @@ public final class UpgradeClusterCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var logins = new SshSessions(context)) {
             var upgrade = new ClusterUpgrade(context, logins, packages, approval, timeout);
-            if (!upgrade.run(SshSessions.parse(hosts), () -> new BackupClusterCommand(context).write(backup, passphrase))) {
+            if (!upgrade.run(
+                    SshSessions.parse(hosts), () -> new BackupClusterCommand(context).write(backup, passphrase))) {
                 return ExitCode.SUCCESS.number();
             }
         }

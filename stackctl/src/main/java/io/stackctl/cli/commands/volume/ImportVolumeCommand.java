@@ -89,7 +89,8 @@ public final class ImportVolumeCommand implements Callable<Integer> {
                 var progress = new TransferProgress(context, options.quiet, size)) {
             try {
                 client.volumes()
-                        .importArchive(name, VolumeCopies.resolveNode(client, node), options.toRequest(), archive, progress);
+                        .importArchive(
+                                name, VolumeCopies.resolveNode(client, node), options.toRequest(), archive, progress);
             } catch (ClusterException failure) {
                 throw progress.withRecoveryHint(failure, name);
             }

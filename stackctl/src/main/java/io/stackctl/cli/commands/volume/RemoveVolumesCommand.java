@@ -65,7 +65,10 @@ public final class RemoveVolumesCommand implements Callable<Integer> {
             var errors = new ArrayList<String>();
             for (var name : names.stream().distinct().toList()) {
                 var copies = VolumeCopies.onNode(
-                        VolumeCopies.findVolume(listed, name).map(VolumeState::copies).orElse(List.of()), selected);
+                        VolumeCopies.findVolume(listed, name)
+                                .map(VolumeState::copies)
+                                .orElse(List.of()),
+                        selected);
                 if (copies.isEmpty() && !force) {
                     errors.add(VolumeCopies.notFoundMessage(name) + (node.isEmpty() ? "" : " on node " + node));
                 } else if (copies.size() > 1 && !all) {

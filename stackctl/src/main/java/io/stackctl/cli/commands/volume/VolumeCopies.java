@@ -25,7 +25,8 @@ final class VolumeCopies {
     }
 
     static void printWarnings(CommandContext context, VolumeClient.Listing listing) {
-        listing.warnings().forEach(warning -> context.printNotice("warning: " + warning + "; it may have more volumes"));
+        listing.warnings()
+                .forEach(warning -> context.printNotice("warning: " + warning + "; it may have more volumes"));
     }
 
     /** The copies on the node with that host name, ID or ID prefix; all of them if {@code node} is empty. */
