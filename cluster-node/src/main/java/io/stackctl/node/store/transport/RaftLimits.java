@@ -8,9 +8,9 @@ public final class RaftLimits {
 
     /**
      * How long a leader may be silent before another is elected. This value performed best in measurements of 300, 600
-     * and 1000 ms.
+     * and 1000 ms. The property is for tests that run several clusters on one overloaded host.
      */
-    public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(600);
+    public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(Long.getLong("stackctl.election-millis", 600));
 
     /** Timeout of a call between managers, after which all pending requests on its stream fail. */
     public static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
