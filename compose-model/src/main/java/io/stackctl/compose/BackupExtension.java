@@ -129,7 +129,7 @@ public final class BackupExtension {
             report(
                     span,
                     Code.CONFLICTING_KEYS,
-                    name + " has a plugin or a `device`, so it cannot be backed up",
+                    name + " uses a volume plugin or the `device` driver option, so it cannot be backed up",
                     "back it up where it is stored, or put `x-backup` with a `command` on the service");
         } else if (!mounted) {
             report(span, Code.IGNORED_KEY, "`x-backup` has no effect", "no service mounts " + name);

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /** A volume's data on one node. */
 public record VolumeCopy(String name, NodeId node) implements Comparable<VolumeCopy> {
-    /** The name of a volume's only copy if no replica uses it, as with the volume of a job. */
+    /** The name, in backups, of a volume's sole copy that belongs to no replica, such as the volume of a job. */
     static final String ONLY = "only";
 
     private static final Comparator<VolumeCopy> ORDER =

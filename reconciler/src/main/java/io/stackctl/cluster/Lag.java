@@ -12,7 +12,7 @@ public enum Lag {
 
     /**
      * The node is out of sync, and so is every other node that could take its tasks. Deploys wait for it; otherwise a
-     * deploy that no node serves would be reported as complete.
+     * deploy whose tasks receive no traffic would be reported as complete.
      */
     AWAITED("behind: its names and ports do not follow the cluster, and deploys wait for it");
 

@@ -27,8 +27,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /*
- * As in Compose, the depends_on conditions of indirect dependencies count too. Only tasks of a dependency's current
- * spec meet a condition, and not those that ended before its current rollout began. Everything is derived from the
+ * As in Compose, the depends_on conditions of indirect dependencies count too. A task meets a condition only if it has
+ * the dependency's current spec and did not end before the current rollout began. Everything is derived from the
  * services' progress and tasks, so a new leader continues in the same order. A rollback keeps the order but is never
  * held back by a failure: the previous version of a migration may well reject the newer schema, and the application
  * must still roll back.
@@ -81,7 +81,8 @@ final class ProjectOrder {
     /** Whether the rollout should give up. A dependency's own rollout decides how long that dependency may take. */
     boolean cannotSucceed(Service service, Progress.Rolling rolling, UnmetDependency unmet) {
         var other = unmet.service();
-        // A failure in this tick may yet roll back the whole release, which must name that failure as its cause.
+        // If the dependency failed in this tick, do not give up yet, so that a rollback of the release reports that
+        // failure as its cause.
         boolean wasRolling = draft.before()
                 .services()
                 .get(other.id())

@@ -25,9 +25,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Decides which nodes the volumes of one slot allow. */
+/** Decides on which nodes a slot's task may run, given where its volumes are. */
 public final class VolumeAffinity {
-    /** The nodes that a task's volumes allow. */
+    /** The nodes on which the task may run. */
     public sealed interface Nodes {
         /** No data exists yet, or none that the task needs. */
         record Any() implements Nodes {}
@@ -39,8 +39,8 @@ public final class VolumeAffinity {
         record Preferred(SortedSet<NodeId> nodes) implements Nodes {}
 
         /**
-         * These nodes have the data of {@code volume}, and of the task's other volumes. If the volume does not exist
-         * yet, the data is in a task's writable copy of uploaded files, which the volume replaces.
+         * These nodes have the data of {@code volume}, and of the task's other volumes. If a new volume replaces a
+         * writable upload, these are the nodes that hold that upload.
          */
         record Only(SortedSet<NodeId> nodes, String volume) implements Nodes {}
 
@@ -177,8 +177,8 @@ public final class VolumeAffinity {
         for (var name : volumes) {
             state.volumes().get(name).ifPresent(volume -> narrow(common, volume::isOn));
         }
-        // Services that constraints keep apart each get a separate volume, so in that case only this service's own
-        // writable copies of uploaded files count.
+        // If no node satisfies the constraints of all the services, each gets a separate volume. Then only this
+        // service's writable uploads count.
         var others = volumes.stream()
                 .filter(_ -> !common.isEmpty())
                 .flatMap(index.users()::pinnedUsers)
@@ -203,8 +203,8 @@ public final class VolumeAffinity {
     }
 
     /**
-     * Handles volumes that are on different nodes. If constraints keep the volumes' services apart, no move could bring
-     * the volumes together, so the task follows its first volume.
+     * Handles volumes that are on different nodes. If no node satisfies the constraints of all the services that mount
+     * them, no move could bring the volumes together, so the task follows its first volume.
      */
     private Nodes nodesForSplitVolumes(List<LocalVolume> needed) {
         if (!commonNodes(needed.stream().map(LocalVolume::name).toList()).isEmpty()) {
@@ -226,8 +226,8 @@ public final class VolumeAffinity {
     }
 
     /**
-     * Whether this service gets a separate copy of the volume: constraints keep it apart from another service that
-     * mounts the volume, so moving the volume could not serve both.
+     * Whether this service gets a separate copy of the volume: no node satisfies both its constraints and those of
+     * another service that mounts the volume, so moving the volume could not serve both.
      */
     private boolean getsOwnCopy(LocalVolume volume) {
         return nodesWithData(volume).stream().noneMatch(this::allows)

@@ -331,7 +331,8 @@ public final class VolumeOperations {
         return refused(VolumeReasons.transferInProgress(
                                 state, volume.name(), volume.transfer().orElseThrow())
                         .substring(Task.VOLUME_WAIT.length())
-                + "; wait for that. An interrupted transfer expires after " + Limits.VOLUME_TRANSFER_LEASE.toSeconds()
+                + "; wait until the transfer has finished. An interrupted transfer expires after "
+                + Limits.VOLUME_TRANSFER_LEASE.toSeconds()
                 + " s");
     }
 

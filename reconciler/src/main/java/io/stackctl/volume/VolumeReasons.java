@@ -66,7 +66,7 @@ public final class VolumeReasons {
      * must take over.
      */
     public static String writableCopyReason(String rejection) {
-        return "holds what tasks wrote to a bound directory, but cannot run the service: " + rejection
+        return "has the data that tasks wrote to a bind-mounted directory, but cannot run the service: " + rejection
                 + "; upgrade or activate the node, keep the bind as it is with `x-bind: upload`, or save the files with"
                 + " `stackctl cp` and remove the service that wrote them";
     }

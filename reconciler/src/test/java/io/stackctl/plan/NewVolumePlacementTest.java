@@ -41,7 +41,10 @@ class NewVolumePlacementTest {
     void theDeployIsRefusedWhileTheNodeOfACopyIsTooOld() {
         runWithCopy();
 
-        assertThat(deploys.refused(synced())).singleElement().asString().contains("node-a", "holds what tasks wrote");
+        assertThat(deploys.refused(synced()))
+                .singleElement()
+                .asString()
+                .contains("node-a", "has the data that tasks wrote");
     }
 
     @Test
@@ -57,7 +60,7 @@ class NewVolumePlacementTest {
         assertThat(new VolumeScheduler(state).place(state, NodeLoads.of(state, Deploys.NOW), key, new Slot.Replica(1)))
                 .isInstanceOfSatisfying(
                         VolumeScheduler.Decision.Waiting.class,
-                        waiting -> assertThat(waiting.reason()).contains("node node-a holds what tasks wrote"));
+                        waiting -> assertThat(waiting.reason()).contains("node node-a has the data that tasks wrote"));
     }
 
     @Test

@@ -15,7 +15,7 @@ record ManagerStandby(Path dataDirectory) {
     /** The error for requests that need a manager. */
     String explanation() {
         return "this manager is on standby because the disk that holds " + dataDirectory
-                + " is full; delete files there, and it resumes by itself";
+                + " is full; free space on that disk, and the manager resumes automatically";
     }
 
     /** Whether a failure of the store is attributed to the disk. False if the free space cannot be read. */

@@ -16,7 +16,7 @@ import java.util.Optional;
  *   76 bytes  the file's own key, encrypted with this manager's key
  *
  * Every snapshot has its own key, so it can be sent to another manager without re-encrypting its body. The sender
- * decrypts the file's key and sends it over the encrypted connection, and the receiver encrypts it with its own key
+ * decrypts the file's key and sends it over the encrypted connection, and the receiver encrypts it with its manager key
  * before writing anything to disk. In transit the header keeps its length: it has no ID, and the file's key is in
  * plaintext, padded with zeros.
  */

@@ -86,8 +86,7 @@ public record BackupPolicy(
             throw new IllegalArgumentException("the number of backups to keep must be from 1 to " + MAX_KEEP);
         }
         if (maxPause.compareTo(MAX_PAUSE_LIMIT) > 0 || maxPause.toMillis() < 1) {
-            throw new IllegalArgumentException(
-                    "the longest pause must be from 1ms to " + MAX_PAUSE_LIMIT.toMinutes() + "m");
+            throw new IllegalArgumentException("max-pause must be from 1ms to " + MAX_PAUSE_LIMIT.toMinutes() + "m");
         }
         var counts = new TreeMap<>(keep);
         if (counts.isEmpty()) {

@@ -23,7 +23,7 @@ final class ContainerStart {
     }
 
     /**
-     * Whether the container has never run, so that it can be recreated if it is removed without running the task twice.
+     * Whether the container has never run. If so, recreating it cannot run the task twice.
      */
     boolean neverRan() {
         return neverRan;

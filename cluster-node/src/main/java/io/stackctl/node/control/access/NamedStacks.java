@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds the stacks of the objects that a request names, with the lookups that its handler uses. An unknown name yields
- * nothing, and the handler reports it.
+ * Finds the stacks that a request refers to. Names are resolved in the same way as by the request's handler. An unknown
+ * name yields nothing, and the handler reports it.
  */
 final class NamedStacks {
     private NamedStacks() {}

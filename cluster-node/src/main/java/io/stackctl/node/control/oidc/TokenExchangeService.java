@@ -156,7 +156,7 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
             if (unreachable.throttled()) {
                 throw Status.UNAVAILABLE
                         .withDescription(
-                                "the leader has no signing key for the token, and has just asked the issuer; try again, or check the leader's log")
+                                "the leader has no signing key for the token, and fetching the issuer's keys is rate-limited; try again, or check the leader's log")
                         .asException();
             }
             LOG.warn("cannot fetch the signing keys of an OIDC issuer: {}", unreachable.getMessage());

@@ -14,8 +14,8 @@ import java.util.SortedMap;
  * @param name the bridge's name
  * @param internal whether containers can reach only each other
  * @param services the task addresses behind each virtual IP; a virtual IP without tasks rejects connections immediately
- * @param startingTasks for a virtual IP without serving tasks, the starting tasks that clients in the same stack reach
- *     instead of being rejected
+ * @param startingTasks fallback backends for a virtual IP without serving tasks; only clients in the same stack use
+ *     them
  */
 public record Ipv6Bridge(
         String name,

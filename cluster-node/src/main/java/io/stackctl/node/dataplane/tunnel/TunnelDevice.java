@@ -123,7 +123,7 @@ final class TunnelDevice {
         ip.runBatch(lines);
     }
 
-    /** Removes devices whose bridge disappeared with its engine or node, because their VXLAN IDs may be reused. */
+    /** Removes devices whose bridge no longer exists, because their VXLAN IDs may be reused. */
     private void removeAbandoned() throws IOException {
         try (var found = Files.newDirectoryStream(INTERFACES, PREFIX + "*")) {
             for (var path : found) {

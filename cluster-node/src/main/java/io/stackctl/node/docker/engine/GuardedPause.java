@@ -92,7 +92,7 @@ final class GuardedPause implements ContainerRuntime.Pause {
         } catch (IOException failure) {
             throw new RuntimeFailure(
                     RuntimeFailure.Kind.REFUSED,
-                    "cannot start the process that guards a pause: " + failure.getMessage());
+                    "cannot start the watchdog process that resumes paused containers: " + failure.getMessage());
         }
     }
 

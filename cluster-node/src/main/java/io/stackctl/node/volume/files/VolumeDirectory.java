@@ -20,7 +20,7 @@ public record VolumeDirectory(Path path) {
         if (!volume.onNodeDisk()) {
             throw new IOException("volume " + volume.name() + " is not stored by the engine (it has "
                     + (volume.local() ? "a device option" : "driver " + volume.driver())
-                    + "); copy its data with the tools of that storage");
+                    + "); copy its data with the storage system's own tools");
         }
         return new VolumeDirectory(locate(volume.mountpoint()));
     }

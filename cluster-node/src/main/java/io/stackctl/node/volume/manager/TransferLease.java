@@ -116,7 +116,8 @@ final class TransferLease implements AbortCheck, AutoCloseable {
         }
         return names.equals(new TreeSet<>(volumes))
                 ? new Outcome.Accepted(adjustedChanges)
-                : new Outcome.Refused("the services of the volume have just changed; run the command again");
+                : new Outcome.Refused(
+                        "the services that mount the volume changed while the transfer was starting; run the command again");
     }
 
     private void recordAffectedServices(ClusterState state, NodeId source)

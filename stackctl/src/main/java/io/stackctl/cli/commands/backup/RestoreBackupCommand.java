@@ -53,7 +53,7 @@ public final class RestoreBackupCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Only show what would be restored")
     private boolean dryRun;
 
-    @Option(names = "--cancel", description = "Give up the unfinished restores instead")
+    @Option(names = "--cancel", description = "Cancel the unfinished restores instead")
     private boolean cancel;
 
     @Option(
@@ -91,7 +91,7 @@ public final class RestoreBackupCommand implements Callable<Integer> {
             if (needsConfirmation()) {
                 Confirmation.require(
                         context,
-                        "This gives up the unfinished restores of " + target
+                        "This cancels the unfinished restores of " + target
                                 + ". Its tasks may then start without the data of the backup.");
             }
             client.backups().cancelRestore(target);
