@@ -57,7 +57,7 @@ public final class ProjectFiles {
     }
 
     /**
-     * Returns the project's name: {@code COMPOSE_PROJECT_NAME}, or else the last top-level {@code name} in the files,
+     * Returns the project's name: {@code COMPOSE_PROJECT_NAME}, or else the last top-level {@code name:} in the files,
      * or else the name of the first file's directory. Errors elsewhere in the files, such as a missing variable, do not
      * matter.
      *

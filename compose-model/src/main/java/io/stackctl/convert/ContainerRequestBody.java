@@ -66,7 +66,7 @@ final class ContainerRequestBody {
     }
 
     /**
-     * Adds {@code credential_spec} from the compose file. The container spec does not store it, because Windows nodes
+     * Adds {@code credential_spec:} from the compose file. The container spec does not store it, because Windows nodes
      * are not supported.
      */
     private static void credentials(

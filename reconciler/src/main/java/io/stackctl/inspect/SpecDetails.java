@@ -186,7 +186,7 @@ public final class SpecDetails {
         return SERVICE.write(new View(spec, known, defaults)).value();
     }
 
-    /** Renders the task template of a service spec, for the {@code Spec} field of a task. */
+    /** Renders the task template of a service spec, for the {@code .Spec} field of a task. */
     static Fields template(ServiceSpec spec, KnownObjects known, DefaultValues defaults) {
         return TEMPLATE.write(new View(spec, known, defaults)).without("Runtime");
     }

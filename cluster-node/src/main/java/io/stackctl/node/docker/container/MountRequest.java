@@ -23,7 +23,7 @@ final class MountRequest {
         }
         for (var file : definition.files()) {
             if (selinux && canRelabel(file)) {
-                // Only the short syntax ({@code Binds}) can make the engine apply a private SELinux label.
+                // Only the short syntax ({@code HostConfig.Binds}) can make the engine apply a private SELinux label.
                 host.withArrayProperty("Binds")
                         .add(file.source() + ":" + file.target() + (file.readOnly() ? ":ro,Z" : ":rw,Z"));
                 continue;
@@ -37,7 +37,7 @@ final class MountRequest {
     }
 
     /**
-     * Whether the engine can set an SELinux label on the file. That needs the short syntax ({@code Binds}), which
+     * Whether the engine can set an SELinux label on the file. That needs the short syntax ({@code HostConfig.Binds}), which
      * cannot express a path that contains a colon.
      */
     static boolean canRelabel(FileBind file) {
@@ -52,8 +52,8 @@ final class MountRequest {
     }
 
     /**
-     * Uses the short syntax ({@code Binds}) if a missing source must be created, because that works on every engine
-     * version. A path that contains a colon cannot be expressed in it and uses {@code Mounts}.
+     * Uses the short syntax ({@code HostConfig.Binds}) if a missing source must be created, because that works on every engine
+     * version. A path that contains a colon cannot be expressed in it and uses {@code HostConfig.Mounts}.
      */
     private static void bind(ObjectNode host, ArrayNode mounts, MountSpec.Bind bind) {
         boolean colon = bind.source().contains(":") || bind.target().contains(":");
