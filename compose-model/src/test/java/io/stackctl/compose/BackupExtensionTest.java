@@ -106,8 +106,8 @@ class BackupExtensionTest {
             fallback: live      | fallback: maybe                 | 1  | fallback
             x-backup: false     | x-backup: true                  | 11 | a mapping or `false`
             data: {             | data: {x-disposable: true,      | 9  | is disposable
-            data: {             | data: {driver: nfs,             | 9  | has a plugin
-            data: {             | data: {driver_opts: {device: a}, | 9 | has a plugin
+            data: {             | data: {driver: nfs,             | 9  | uses a volume plugin
+            data: {             | data: {driver_opts: {device: a}, | 9 | uses a volume plugin
             outside:/outside    | /outside                        | 10 | has no effect
             """)
     void aProblemIsReportedAtItsLine(String valid, String invalid, int line, String message) {

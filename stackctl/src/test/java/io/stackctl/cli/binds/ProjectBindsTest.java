@@ -291,7 +291,7 @@ class ProjectBindsTest {
         "conf/link, ../../outside/file, leaves the project",
         "conf/link, ROOT/outside/file, leaves the project",
         "conf, ../outside, leaves the project",
-        "conf/link, ../nothing, leads to no file",
+        "conf/link, ../nothing, does not point to a file",
         "conf/link, .., leads to a directory that contains it"
     })
     void aLinkThatCannotBeUploadedIsRefused(String link, String target, String message) throws IOException {
