@@ -107,7 +107,7 @@ final class DeployCheck {
     private void checkLease(Located<String> setting) {
         checkMinDuration("x-lease", setting, Lease.LEAST);
         deploy.mode()
-                .filter(mode -> !mode.value().equals("replicated"))
+                .filter(mode -> !mode.value().equalsIgnoreCase("replicated"))
                 .ifPresent(mode -> report(
                         setting.span(),
                         Code.CONFLICTING_KEYS,
@@ -124,10 +124,11 @@ final class DeployCheck {
                         "use `stop-first`"));
     }
 
+    /** Modes are case-sensitive, as in Docker. Only {@code replicated} is not, because released versions deployed it. */
     private void checkMode() {
         String mode = deploy.mode().map(Located::value).orElse("replicated");
-        if (!MODES.contains(mode)) {
-            requireOneOf("mode", deploy.mode(), MODES);
+        if (!MODES.contains(mode) && !mode.equalsIgnoreCase("replicated")) {
+            deploy.mode().ifPresent(setting -> reportInvalidValue("mode", setting, MODES));
         } else if (mode.startsWith("global") && deploy.replicas().isPresent()) {
             report(
                     deploy.replicas().get().span(),
@@ -218,7 +219,7 @@ final class DeployCheck {
             requireOneOf("protocol", port.protocol(), PROTOCOLS);
             requireOneOf("mode", port.mode(), PUBLISH_MODES);
             String mode = port.mode().map(Located::value).orElse("ingress");
-            if (dnsrr && mode.equals("ingress")) {
+            if (dnsrr && mode.equalsIgnoreCase("ingress")) {
                 report(
                         port.span(),
                         Code.CONFLICTING_KEYS,
@@ -229,7 +230,8 @@ final class DeployCheck {
             requireOneOf(PortNormalizer.PROXY_PROTOCOL, port.proxyProtocol(), PROXY_PROTOCOLS);
             port.proxyProtocol().ifPresent(setting -> requireIngressTcp(port, PortNormalizer.PUBLISH, setting.span()));
             long number = port.published().orElse(0L);
-            String key = number + "/" + port.protocol().map(Located::value).orElse("tcp");
+            String protocol = port.protocol().map(Located::value).orElse("tcp");
+            String key = number + "/" + protocol.toLowerCase(Locale.ROOT);
             Optional<Span> earlier =
                     number == 0 ? Optional.empty() : Optional.ofNullable(published.putIfAbsent(key, port.span()));
             earlier.ifPresent(span -> diagnostics.add(
@@ -267,11 +269,15 @@ final class DeployCheck {
 
     private void requireOneOf(String key, Optional<Located<String>> value, List<String> allowed) {
         value.filter(setting -> !allowed.contains(setting.value().toLowerCase(Locale.ROOT)))
-                .ifPresent(setting -> report(
-                        setting.span(),
-                        Code.INVALID_MODE,
-                        "`" + setting.value() + "` is not a valid value for `" + key + "`",
-                        Suggestion.didYouMean(setting.value(), allowed).orElse("use " + String.join(", ", allowed))));
+                .ifPresent(setting -> reportInvalidValue(key, setting, allowed));
+    }
+
+    private void reportInvalidValue(String key, Located<String> setting, List<String> allowed) {
+        report(
+                setting.span(),
+                Code.INVALID_MODE,
+                "`" + setting.value() + "` is not a valid value for `" + key + "`",
+                Suggestion.didYouMean(setting.value(), allowed).orElse("use " + String.join(", ", allowed)));
     }
 
     private void requireNonNegative(String key, Optional<Located<Duration>> duration) {
