@@ -185,10 +185,12 @@ class ExecTest {
         try {
             int port = localPort(forwarding);
             assertThatThrownBy(() -> exchange(port, "")).isInstanceOf(SocketException.class);
+            // The reason is the JDK's text, to which some builds add the name of the system call.
+            var refusal = "cannot connect to port 82 of .*: Connection refused( \\(connect failed\\))?\n";
             Await.until(
                     "the cause is printed",
                     LIMIT,
-                    () -> forwarding.errorsSoFar().matches("cannot connect to port 82 of .*: Connection refused\n"));
+                    () -> forwarding.errorsSoFar().matches(refusal));
 
             var _ = host.start("exec", "demo_web.2", "busybox", "nc", "-l", "-p", "82", "-e", "busybox", "wc", "-c");
             Await.until(
