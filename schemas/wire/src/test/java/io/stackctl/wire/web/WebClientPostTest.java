@@ -1,18 +1,18 @@
 package io.stackctl.wire.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.PrivateCertificate;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -106,22 +106,21 @@ class WebClientPostTest {
             Thread.ofVirtual().start(result);
             try (var connection = listener.accept()) {
                 connection.getOutputStream().write("HTTP/1.1 200 OK\r\nSlow: ".getBytes(StandardCharsets.UTF_8));
-                connection.setSoTimeout(100);
-                assertThatThrownBy(() -> trickle(connection)).isInstanceOf(SocketException.class);
+                Await.until("the client closes the connection", Duration.ofSeconds(20), () -> !acceptsByte(connection));
             }
             assertThat(result.get(20, TimeUnit.SECONDS)).contains(new WebClient.Failed("no response within 1 s", true));
         }
     }
 
-    /** Sends a byte whenever the client has been silent for the socket's timeout, for up to 200 bytes. */
-    private static void trickle(Socket connection) throws IOException {
-        for (int sent = 0; sent < 200; sent++) {
-            try {
-                var _ = connection.getInputStream().readAllBytes();
-            } catch (SocketTimeoutException _) {
-                // The client is still waiting.
-            }
+    /** Extends the response. A client that has only shut down its output still accepts bytes. */
+    private static boolean acceptsByte(Socket connection) {
+        try {
             connection.getOutputStream().write('x');
+            return true;
+        } catch (SocketException _) {
+            return false;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 
