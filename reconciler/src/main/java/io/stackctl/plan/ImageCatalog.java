@@ -124,11 +124,39 @@ public final class ImageCatalog {
     }
 
     private static boolean available(ClusterState state, SpecKey key, ServiceSpec spec, String reference) {
-        return owner(state, key)
-                .or(() -> Optional.ofNullable(spec.labels().get(STACK_LABEL)))
+        return stackName(state, key, spec)
                 .map(stack -> find(state, stack, reference))
                 .orElseGet(() -> any(state, reference))
                 .isPresent();
+    }
+
+    private static Optional<String> stackName(ClusterState state, SpecKey key, ServiceSpec spec) {
+        return owner(state, key).or(() -> Optional.ofNullable(spec.labels().get(STACK_LABEL)));
+    }
+
+    /**
+     * Whether the image is held although its stack uses it. Use by another stack does not count, nor does use by a stack
+     * that is being removed and was last deployed before the upload: both can end before the deploy that follows the upload.
+     */
+    private static boolean needlesslyHeld(ClusterState state, StoredImage image) {
+        if (image.heldUntil().isEmpty()) {
+            return false;
+        }
+        boolean uploadedForNextDeploy = state.stacks()
+                .values()
+                .filter(stack -> stack.removing() && stack.name().equals(image.stack()))
+                .flatMap(stack -> stack.current().stream())
+                .anyMatch(revision -> revision.at().isBefore(image.pushedAt()));
+        return !uploadedForNextDeploy && state.specs().keys().anyMatch(key -> isOwnUse(state, key, image));
+    }
+
+    private static boolean isOwnUse(ClusterState state, SpecKey key, StoredImage image) {
+        var spec = state.specs().get(key).orElseThrow();
+        return references(spec).contains(image.reference())
+                && (image.stack().equals(SHARED)
+                        || stackName(state, key, spec)
+                                .map(image.stack()::equals)
+                                .orElse(true));
     }
 
     /**
@@ -168,13 +196,13 @@ public final class ImageCatalog {
                     .ifPresent(old -> changes.add(new Change.PutImage(old.withTag(false))));
         }
         var known = state.images().get(image.key()).filter(old -> old.tagged() && !image.tagged());
-        changes.add(new Change.PutImage(known.orElse(image)));
+        changes.add(new Change.PutImage(known.orElse(needlesslyHeld(state, image) ? image.withoutHold() : image)));
         return changes;
     }
 
     /**
      * Garbage-collects the images that are untagged, unused by any spec, and past their {@code heldUntil} time. Clears
-     * {@code heldUntil} on images that a spec uses.
+     * {@code heldUntil} on images that their own stack uses.
      */
     public static List<Change> collect(ClusterState state, Instant now) {
         if (state.images().isEmpty()) {
@@ -184,7 +212,7 @@ public final class ImageCatalog {
         var changes = new ArrayList<Change>();
         for (var image : state.images()) {
             if (users.containsKey(image.reference())) {
-                if (image.heldUntil().isPresent()) {
+                if (needlesslyHeld(state, image)) {
                     changes.add(new Change.PutImage(image.withoutHold()));
                 }
             } else if (!image.tagged()

@@ -143,6 +143,56 @@ class ImageCatalogTest {
                 .containsExactly("amd64", "arm", "none");
     }
 
+    private void removeSpecs() {
+        deploys.state().specs().keys().forEach(key -> deploys.change(new Change.RemoveSpec(key)));
+    }
+
+    private String deployUploadedImage() {
+        var reference = push("demo", 1, false, "amd64").reference();
+        deploys.deploy(Specs.stack("demo", service(reference)));
+        return reference;
+    }
+
+    @Test
+    void anUploadOutlastsAnotherStackThatUsesTheSameImage() {
+        addNode(8);
+        var reference = deployUploadedImage();
+        push("other", 1, false, "amd64");
+        assertThat(afterCollection(Deploys.NOW)).containsExactly(reference, reference);
+
+        removeSpecs();
+        afterCollection(Deploys.NOW);
+        assertThat(deploys.state().images().values().map(StoredImage::stack)).containsExactly("other");
+        assertThat(afterCollection(LATER)).isEmpty();
+    }
+
+    @Test
+    void anUploadOutlastsTheRemovalOfItsStackThatBeganEarlier() {
+        addNode(8);
+        var reference = deployUploadedImage();
+        var stack = deploys.state().stacks().values().findFirst().orElseThrow();
+        deploys.change(new Change.PutStack(stack.onTheWayOut()));
+        var uploaded = Deploys.NOW.plusSeconds(30);
+        deploys.apply(ImageCatalog.add(
+                deploys.state(),
+                new StoredImage("demo", "web:latest", reference, List.of(), false, uploaded, Optional.of(LATER))));
+        afterCollection(uploaded);
+
+        removeSpecs();
+        assertThat(afterCollection(uploaded)).containsExactly(reference);
+        assertThat(afterCollection(LATER)).isEmpty();
+    }
+
+    @Test
+    void anUploadOfAnImageThatItsStackUsesIsCollectedWithThatStack() {
+        addNode(8);
+        deployUploadedImage();
+        push("demo", 1, false, "amd64");
+
+        removeSpecs();
+        assertThat(afterCollection(Deploys.NOW)).isEmpty();
+    }
+
     @Test
     void largeProjectFilesAreAnImageOfTheirStackAndNeedAnUpgradedNode() {
         var id = "1".repeat(64);

@@ -32,9 +32,8 @@ final class ImageRequests {
         @Override
         public Planned<Revision> plan(ClusterState state, Context context) {
             var now = context.now();
-            // Protect an untagged image from garbage collection until its first deploy, unless it is already in use.
-            var hold = Optional.of(now.plus(ImageLimits.UNTAGGED_RETENTION))
-                    .filter(_ -> !tag && !ImageCatalog.users(state).containsKey(reference));
+            // Protect an untagged image from garbage collection until its first deploy.
+            var hold = Optional.of(now.plus(ImageLimits.UNTAGGED_RETENTION)).filter(_ -> !tag);
             var image = new StoredImage(stack, name, reference, variants, tag, now, hold);
             if (state.images().size() >= ImageLimits.MAX_IMAGES
                     && !state.images().contains(image.key())) {
