@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param tagged whether a deploy resolves {@code name} to this image; a tagged image is retained until it is removed or
  *     replaced
  * @param heldUntil the time until which the image is protected from cleanup, so that the deploy that follows the upload
- *     can use it; empty once a spec has used it
+ *     can use it; empty once its own stack has used it
  */
 public record StoredImage(
         String stack,

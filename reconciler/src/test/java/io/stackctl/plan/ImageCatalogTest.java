@@ -226,7 +226,7 @@ class ImageCatalogTest {
                 .isEmpty();
 
         assertThat(afterCollection(LATER)).contains(reference);
-        deploys.state().specs().keys().forEach(key -> deploys.change(new Change.RemoveSpec(key)));
+        removeSpecs();
         assertThat(afterCollection(LATER)).isEmpty();
     }
 }
