@@ -60,6 +60,11 @@ final class NodeLiveness {
                     session, connected, expectedDowntime, Optional.of(result), lastContact, lastUp, applied);
         }
 
+        /** Whether the host has refused a connection since the last contact. */
+        boolean daemonWasDown() {
+            return hostUpAt.isAfter(lastContact);
+        }
+
         LivenessRecord withApplied(Revision revision) {
             return new LivenessRecord(session, connected, expectedDowntime, probe, lastContact, hostUpAt, revision);
         }
@@ -182,8 +187,9 @@ final class NodeLiveness {
 
     /**
      * Returns when to mark a node down. A daemon that announced its shutdown gets the time that it asked for, unless
-     * its host becomes unreachable. A daemon that vanished unannounced gets a grace period only while its host refuses
-     * connections to the port, which shows that the host is up.
+     * its host becomes unreachable. A daemon that vanished unannounced gets a grace period only if its host refuses
+     * connections to the port, which shows that the host is up. The period continues when the port opens again, because
+     * a starting daemon needs several more seconds to connect.
      */
     private Instant markDownAt(ClusterState state, Node node, Optional<LivenessRecord> liveness) {
         boolean hadSession = liveness.map(existing -> existing.session > 0).orElse(false);
@@ -202,21 +208,21 @@ final class NodeLiveness {
         var assumedProbe = returnDeadline.isPresent() ? ProbeResult.OPENED : ProbeResult.SILENCE;
         // A running daemon that has not connected to this leader yet is still searching for it.
         boolean probing = !hadSession && liveness.flatMap(LivenessRecord::probe).isPresent();
+        boolean restarting = liveness.map(LivenessRecord::daemonWasDown).orElse(false);
+        var promisedReturn = returnDeadline.orElse(lastContact);
+        var graceEnd = later(lastContact.plus(LoopLimits.DAEMON_GRACE), promisedReturn);
         return switch (liveness.flatMap(LivenessRecord::probe).orElse(assumedProbe)) {
             case SILENCE -> silenceDeadline;
             case OPENED ->
                 later(
-                        later(silenceDeadline, returnDeadline.orElse(silenceDeadline)),
+                        later(silenceDeadline, restarting ? graceEnd : promisedReturn),
                         probing
                                 ? later(
                                         lastContact.plus(NodeLimits.reconnectTimeout(
                                                 state.nodes().size())),
                                         reconnectWindowEnd(state))
                                 : lastContact);
-            case REFUSED ->
-                later(
-                        lastContact.plus(timeout),
-                        later(lastContact.plus(LoopLimits.DAEMON_GRACE), returnDeadline.orElse(lastContact)));
+            case REFUSED -> later(lastContact.plus(timeout), graceEnd);
         };
     }
 

@@ -284,7 +284,34 @@ class NodeLivenessTest {
         liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
         liveness.probed(NODE, ProbeResult.REFUSED, at(20));
         liveness.probed(NODE, ProbeResult.OPENED, at(21));
+        assertDownAt(state, 40);
+        liveness.probed(NODE, ProbeResult.SILENCE, at(22));
         assertDownAt(state, 25);
+    }
+
+    @Test
+    void aRestartedLeaderKeepsItsGracePeriodWhenItsPortOpens() {
+        liveness.probed(NODE, ProbeResult.REFUSED, at(7));
+        liveness.probed(NODE, ProbeResult.OPENED, at(8));
+        assertDownAt(state, 30);
+    }
+
+    @Test
+    void aDaemonThatOpensItsPortAtTheEndOfItsGracePeriodHasTimeToConnect() {
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
+        liveness.probed(NODE, ProbeResult.REFUSED, at(38));
+        liveness.probed(NODE, ProbeResult.OPENED, at(39));
+        assertDownAt(state, 43);
+    }
+
+    @Test
+    void aNewSessionEndsTheGracePeriod() {
+        liveness.probed(NODE, ProbeResult.REFUSED, at(1));
+        liveness.sessionStarted(NODE, 1, at(5));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
+        liveness.probed(NODE, ProbeResult.OPENED, at(11));
+        assertDownAt(state, 15);
     }
 
     @Test
