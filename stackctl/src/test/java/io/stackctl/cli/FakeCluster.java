@@ -131,6 +131,7 @@ public final class FakeCluster implements AutoCloseable {
     volatile boolean execHangs;
 
     final FakeDisaster disaster = new FakeDisaster();
+    final FakeDaemon daemon = new FakeDaemon(disaster);
     final FakeBackups backups = new FakeBackups();
 
     final FakeOperations operations = new FakeOperations(services);
@@ -141,7 +142,7 @@ public final class FakeCluster implements AutoCloseable {
         try {
             server = InProcessServerBuilder.forName(name)
                     .addService(new Control())
-                    .addService(new FakeDaemon(disaster))
+                    .addService(daemon)
                     .addService(new FakeEvents(eventsRequested))
                     .addService(new Exec())
                     .addService(operations)

@@ -1,5 +1,6 @@
 package io.stackctl.cli;
 
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.wire.proto.ClusterMessage;
@@ -18,10 +19,15 @@ import io.stackctl.wire.proto.RecoverClusterReply;
 import io.stackctl.wire.proto.RecoverClusterRequest;
 import io.stackctl.wire.proto.RestoreClusterReply;
 import io.stackctl.wire.proto.RestoreClusterRequest;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /** The local daemon of a {@link FakeCluster}. */
 final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
     private final FakeDisaster disaster;
+
+    /** How long the CLI was prepared to wait for the last call that starts the node. */
+    volatile Duration startDeadline = Duration.ZERO;
 
     FakeDaemon(FakeDisaster disaster) {
         this.disaster = disaster;
@@ -59,6 +65,7 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
 
     @Override
     public void initCluster(InitClusterRequest request, StreamObserver<InitClusterReply> to) {
+        recordStartDeadline();
         FakeCluster.respond(
                 to,
                 InitClusterReply.newBuilder()
@@ -70,6 +77,7 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
 
     @Override
     public void joinCluster(JoinClusterRequest request, StreamObserver<JoinClusterReply> to) {
+        recordStartDeadline();
         if (request.getToken().equals("SWMTKN-1-digest-secret")) {
             FakeCluster.respond(
                     to, JoinClusterReply.newBuilder().setNodeId("id-node-b").build());
@@ -92,6 +100,7 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
 
     @Override
     public void moveNode(MoveNodeRequest request, StreamObserver<MoveNodeReply> to) {
+        recordStartDeadline();
         disaster.address = request.getAdvertiseAddress();
         FakeCluster.respond(
                 to,
@@ -109,5 +118,9 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
                     .withDescription("You are attempting to leave the swarm")
                     .asException());
         }
+    }
+
+    private void recordStartDeadline() {
+        startDeadline = Duration.ofMillis(Context.current().getDeadline().timeRemaining(TimeUnit.MILLISECONDS));
     }
 }

@@ -427,14 +427,15 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     public Responses.DaemonStatus status() throws ClusterException {
-        return Calls.once(() -> ResponseMessages.status(daemon().status(DaemonStatusRequest.getDefaultInstance())));
+        return Calls.once(() ->
+                ResponseMessages.status(daemon(Limits.CALL_TIMEOUT).status(DaemonStatusRequest.getDefaultInstance())));
     }
 
     public Responses.InitResult initCluster(Requests.InitCluster cluster)
             throws ClusterException, InterruptedException {
         var request = RequestMessages.initCluster(newRequestId(), cluster);
         return Calls.withRetries(() -> {
-            var reply = daemon().initCluster(request);
+            var reply = daemon(Limits.NODE_START_TIMEOUT).initCluster(request);
             return new Responses.InitResult(
                     reply.getNodeId(),
                     new SwarmClient.Token(reply.getWorkerToken(), reply.getAddress()),
@@ -497,9 +498,8 @@ public final class ClusterClient implements AutoCloseable {
         return ControlGrpc.newBlockingStub(channel).withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private DaemonGrpc.DaemonBlockingStub daemon() {
-        return DaemonGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    private DaemonGrpc.DaemonBlockingStub daemon(Duration deadline) {
+        return DaemonGrpc.newBlockingStub(channel).withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static String newRequestId() {

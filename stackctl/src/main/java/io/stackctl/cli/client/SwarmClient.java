@@ -163,7 +163,7 @@ public final class SwarmClient {
                 .setDataPathAddress(localUpdate.dataPathAddress())
                 .build();
         return Calls.once(() -> DaemonGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(Limits.NODE_START_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .moveNode(request)
                 .getAddress());
     }
@@ -179,7 +179,7 @@ public final class SwarmClient {
                 .build();
         return Calls.once(() -> {
             var reply = DaemonGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(Limits.JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(Limits.NODE_START_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .joinCluster(request);
             return new JoinResult(reply.getNodeId(), reply.getManager(), List.copyOf(reply.getWarningsList()));
         });
@@ -322,7 +322,7 @@ public final class SwarmClient {
     public void unlock(String key) throws ClusterException {
         var request = UnlockClusterRequest.newBuilder().setUnlockKey(key).build();
         Calls.once(() -> DaemonGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(Limits.NODE_START_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .unlockCluster(request));
     }
 

@@ -18,8 +18,11 @@ public final class Limits {
     /** The deadline for leaving the swarm. Containers get a minute to stop and are then killed and removed. */
     public static final Duration LEAVE_TIMEOUT = Duration.ofMinutes(5);
 
-    /** The deadline for joining a swarm, which may involve trying several managers. */
-    public static final Duration JOIN_TIMEOUT = Duration.ofSeconds(60);
+    /**
+     * The deadline of the calls that start the node: init, join, unlock and a change of address. The daemon continues
+     * after the deadline, and its response, which may contain the unlock key, would be lost.
+     */
+    public static final Duration NODE_START_TIMEOUT = Duration.ofMinutes(2);
 
     /** The deadline for committing a deploy, during which the manager may query registries for digests. */
     public static final Duration DEPLOY_TIMEOUT = Duration.ofMinutes(2);
