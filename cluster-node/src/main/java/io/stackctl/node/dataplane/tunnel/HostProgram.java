@@ -18,7 +18,10 @@ public final class HostProgram {
     private static final List<String> DIRECTORIES =
             List.of("/usr/sbin", "/sbin", "/usr/bin", "/bin", "/usr/local/sbin");
     private static final Path INTERFACES = Path.of("/sys/class/net");
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** The property is for tests in an emulated machine, where starting one program can take longer than this. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("stackctl.host-program-seconds", 10));
+
     private static final int MAX_OUTPUT_LENGTH = 500;
 
     /** A long-running process is stopped after this much time without a change. */
