@@ -32,6 +32,7 @@ class CertificateKeeperTest {
     private final AtomicReference<Node.Role> role = new AtomicReference<>(Node.Role.WORKER);
 
     private final AtomicInteger incarnation = new AtomicInteger(1);
+    private final AtomicReference<Thread> renewalThread = new AtomicReference<>();
 
     private String issue(byte[] request, Instant at, Duration life) throws TrustException {
         return issuer.get().issue(request, new Subject(NODE, role.get(), incarnation.get(), CLUSTER), life, at);
@@ -51,13 +52,23 @@ class CertificateKeeperTest {
                 new Random(1),
                 new CertificateKeeper.Listener() {
                     @Override
-                    public void renewed(NodeCertificate certificate) {}
+                    public void renewed(NodeCertificate certificate) {
+                        renewalThread.set(Thread.currentThread());
+                    }
 
                     @Override
                     public void rootAdopted(String root) {
                         certified.add(root);
                     }
                 });
+    }
+
+    /** A renewal checks for an adopted root after it has installed the certificate, then waits for the next renewal. */
+    private void awaitEndOfRenewal() throws Exception {
+        Await.until("the renewal thread is idle", () -> {
+            var thread = renewalThread.get();
+            return thread != null && thread.getState() == Thread.State.TIMED_WAITING;
+        });
     }
 
     @Test
@@ -74,6 +85,7 @@ class CertificateKeeperTest {
             Await.until(
                     "the certificate chains to the new root",
                     () -> credentials.certificate().chainsTo(next.root()));
+            awaitEndOfRenewal();
             assertThat(certified).isEmpty();
             keeper.setTrustedRoots(authority.root() + next.root());
             keeper.setIssuer(next.root());
