@@ -2,7 +2,6 @@ package io.stackctl.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.lab.EmulatedMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +64,7 @@ class DebianKernelsTest {
     @EnumSource
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void theTestsOfRulesAndConnectionsPass(EmulatedMachine host) {
-        var command = new ArrayList<>(Commands.java(Runner.class));
+        var command = new ArrayList<>(EmulatedMachine.java(Runner.class));
         TESTS.forEach(test -> command.add("io.stackctl.node." + test));
 
         assertThat(host.run(command)).anyMatch(line -> line.matches("passed ([1-9]\\d*) of \\1"));

@@ -21,7 +21,7 @@ class EncryptedTunnelTest {
         Commands.path("wg", "wireguard-tools");
         Commands.path("tcpdump", "tcpdump");
         var command = new ArrayList<>(List.of("sh", "src/test/resources/tunnel/encrypted.sh"));
-        command.addAll(Commands.java(EncryptedNode.class));
+        command.addAll(EmulatedMachine.java(EncryptedNode.class));
 
         var output = EmulatedMachine.LINUX_6_1.run(command);
 
