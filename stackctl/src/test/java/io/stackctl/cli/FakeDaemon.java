@@ -19,6 +19,8 @@ import io.stackctl.wire.proto.RecoverClusterReply;
 import io.stackctl.wire.proto.RecoverClusterRequest;
 import io.stackctl.wire.proto.RestoreClusterReply;
 import io.stackctl.wire.proto.RestoreClusterRequest;
+import io.stackctl.wire.proto.UnlockClusterReply;
+import io.stackctl.wire.proto.UnlockClusterRequest;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -28,6 +30,8 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
 
     /** How long the CLI was prepared to wait for the last call that starts the node. */
     volatile Duration startDeadline = Duration.ZERO;
+
+    volatile String state = "active";
 
     FakeDaemon(FakeDisaster disaster) {
         this.disaster = disaster;
@@ -41,7 +45,7 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
                         .setVersion("0.1.0")
                         .setCommit("0123456789abcdef0123456789abcdef01234567")
                         .setReadsFormat(2)
-                        .setState("active")
+                        .setState(state)
                         .setNodeId("id-node-a")
                         .setManager(true)
                         .setEngineProblem("permission denied")
@@ -86,6 +90,12 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
                     .withDescription("invalid join token")
                     .asException());
         }
+    }
+
+    @Override
+    public void unlockCluster(UnlockClusterRequest request, StreamObserver<UnlockClusterReply> to) {
+        recordStartDeadline();
+        FakeCluster.respond(to, UnlockClusterReply.getDefaultInstance());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.stackctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,6 +19,18 @@ class NodeStartDeadlineTest {
     void aCommandThatStartsTheNodeWaitsForABusyHost(String command) {
         try (var cluster = new FakeCluster()) {
             var run = CommandRun.of(cluster, command.split(" ", -1));
+
+            assertThat(run.code()).as(run.err()).isZero();
+            assertThat(cluster.daemon.startDeadline).isGreaterThan(Duration.ofSeconds(90));
+        }
+    }
+
+    @Test
+    void unlockWaitsForABusyHost() {
+        try (var cluster = new FakeCluster()) {
+            cluster.daemon.state = "locked";
+
+            var run = CommandRun.reading(cluster, "SWMKEY-1-x\n", "swarm", "unlock");
 
             assertThat(run.code()).as(run.err()).isZero();
             assertThat(cluster.daemon.startDeadline).isGreaterThan(Duration.ofSeconds(90));
