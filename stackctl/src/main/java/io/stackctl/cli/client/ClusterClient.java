@@ -488,10 +488,8 @@ public final class ClusterClient implements AutoCloseable {
     /** Leaves the swarm. Returns once everything that belongs to the swarm is removed from the node. */
     public List<String> leaveCluster(boolean force) throws ClusterException {
         var request = LeaveClusterRequest.newBuilder().setForce(force).build();
-        return Calls.once(() -> List.copyOf(DaemonGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.LEAVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .leaveCluster(request)
-                .getWarningsList()));
+        return Calls.once(() ->
+                List.copyOf(daemon(Limits.LEAVE_TIMEOUT).leaveCluster(request).getWarningsList()));
     }
 
     private ControlGrpc.ControlBlockingStub control(Duration deadline) {
