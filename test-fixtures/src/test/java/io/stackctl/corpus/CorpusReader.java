@@ -1,5 +1,7 @@
 package io.stackctl.corpus;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.stackctl.compose.Environment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the three parts of the corpus: files of public repositories, tables of small cases, and hostile files. */
 final class CorpusReader {
+    static final Path DIRECTORY = Path.of("..", "..", "shared", "corpus");
+
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private final Path corpus;
@@ -26,8 +30,13 @@ final class CorpusReader {
         this.corpus = corpus;
     }
 
-    /** All cases, in a fixed order. */
-    static List<CorpusCase> read(Path corpus) {
+    /** All cases, in a fixed order. Skips the calling test if the corpus, which is not in the repository, is absent. */
+    static List<CorpusCase> readOrSkip() {
+        assumeTrue(Files.isDirectory(DIRECTORY), "../shared/corpus does not exist");
+        return read(DIRECTORY);
+    }
+
+    private static List<CorpusCase> read(Path corpus) {
         try {
             CorpusReader reader = new CorpusReader(corpus);
             List<CorpusCase> cases = new ArrayList<>();

@@ -3,8 +3,6 @@ package io.stackctl.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,31 +17,32 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("corpus")
 class CorpusTest {
-    private static final Path CORPUS = Path.of("..", "..", "shared", "corpus");
     private static final int SHOWN = 40;
     private static final String OWN = "own-config";
 
     @Test
     void configPrintsWhatDockerPrints() throws IOException {
-        compare(Set.of("config"), "config --compat", cases(), ConfigCheck::asPeer);
+        compare(Set.of("config"), "config --compat", CorpusReader.readOrSkip(), ConfigCheck::asPeer);
     }
 
     @Test
     void configInOurOwnReadingDiffersForListedReasonsOnly() throws IOException {
-        compare(Set.of("config", OWN), "config without --compat", cases(), ConfigCheck::asOurs);
+        compare(Set.of("config", OWN), "config without --compat", CorpusReader.readOrSkip(), ConfigCheck::asOurs);
     }
 
     @Test
     void aDeployMeansWhatDockerSends() throws IOException {
-        List<CorpusCase> recorded =
-                cases().stream().filter(one -> one.deploy().isPresent()).toList();
+        List<CorpusCase> recorded = CorpusReader.readOrSkip().stream()
+                .filter(one -> one.deploy().isPresent())
+                .toList();
         compare(Set.of("deploy"), "deploy", recorded, StackCheck::check);
     }
 
     @Test
     void convertPrintsTheRequestsThatDockerSends() throws IOException {
-        List<CorpusCase> recorded =
-                cases().stream().filter(one -> one.deploy().isPresent()).toList();
+        List<CorpusCase> recorded = CorpusReader.readOrSkip().stream()
+                .filter(one -> one.deploy().isPresent())
+                .toList();
         compare(Set.of("convert"), "convert --compat", recorded, RequestCheck::check);
     }
 
@@ -82,11 +81,7 @@ class CorpusTest {
                 "corpus, %s: %d cases run, %d equal, %d differing for a listed reason (%d of them accepted with keys of"
                         + " the Compose Specification), %d failing",
                 what, cases.size(), equal, differing + wider, wider, failing.size());
-        System.out.println(cases.isEmpty() ? summary + " (the corpus is not present)" : summary);
+        System.out.println(summary);
         assertThat(failing.stream().limit(SHOWN)).as(summary).isEmpty();
-    }
-
-    private static List<CorpusCase> cases() {
-        return Files.isDirectory(CORPUS) ? CorpusReader.read(CORPUS) : List.of();
     }
 }

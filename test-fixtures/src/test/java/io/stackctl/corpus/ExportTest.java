@@ -8,8 +8,6 @@ import io.stackctl.compose.Reading;
 import io.stackctl.convert.StackConverter;
 import io.stackctl.convert.StackExport;
 import io.stackctl.spec.StackSpec;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +19,6 @@ import org.junit.jupiter.api.Test;
 /** Checks that exporting each deployable corpus stack produces a file with the same services and networks. */
 @Tag("corpus")
 class ExportTest {
-    private static final Path CORPUS = Path.of("..", "..", "shared", "corpus");
     private static final String FILE = "docker-compose.yml";
     private static final int SHOWN = 20;
     private static final Set<String> PREDEFINED = Set.of("bridge", "default", "host", "none");
@@ -31,7 +28,7 @@ class ExportTest {
         var failing = new ArrayList<String>();
         int same = 0;
         int warned = 0;
-        for (CorpusCase one : Files.isDirectory(CORPUS) ? CorpusReader.read(CORPUS) : List.<CorpusCase>of()) {
+        for (CorpusCase one : CorpusReader.readOrSkip()) {
             var before = stack(one.names(), one.environment(), one.files());
             if (before.isEmpty()) {
                 continue;

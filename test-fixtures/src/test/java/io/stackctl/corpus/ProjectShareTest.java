@@ -1,7 +1,6 @@
 package io.stackctl.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cluster.Change;
@@ -43,8 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("corpus")
 class ProjectShareTest {
-    private static final Path CORPUS = Path.of("..", "..", "shared", "corpus");
-
     /** Below the measured shares, so that only the loss of a whole kind of file fails the test. */
     private static final double LEAST_OF_ALL = 0.8;
 
@@ -55,17 +52,16 @@ class ProjectShareTest {
 
     @Test
     void mostPublicFilesDeployAsProjects() throws Exception {
-        assumeTrue(Files.isDirectory(CORPUS), "the corpus is not present");
         var compose = System.getProperty("compose", "");
         // Where a case has variables, its later run sets them.
         var cases = new TreeMap<String, CorpusCase>();
-        CorpusReader.read(CORPUS).stream()
+        CorpusReader.readOrSkip().stream()
                 .filter(one -> one.id().matches("\\d{4}(\\+env)?"))
                 .forEach(one -> cases.put(one.id().substring(0, 4), one));
         var refused = new TreeMap<String, List<String>>();
         int counted = 0;
         for (var entry : cases.entrySet()) {
-            var source = CORPUS.resolve("cases").resolve(entry.getKey());
+            var source = CorpusReader.DIRECTORY.resolve("cases").resolve(entry.getKey());
             if (compose.isEmpty() || isValid(compose, source, entry.getValue())) {
                 counted++;
                 var directory =

@@ -20,8 +20,6 @@ import io.stackctl.template.Json;
 import io.stackctl.wire.engine.IdResolver;
 import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecReader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +34,6 @@ import tools.jackson.databind.json.JsonMapper;
  * stackctl's extensions.
  */
 class ReturnedSpecTest {
-    private static final Path CORPUS = Path.of("..", "..", "shared", "corpus");
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private static final IdResolver NAMES = new IdResolver() {
@@ -177,7 +174,7 @@ class ReturnedSpecTest {
     void soDoesEveryServiceOfTheCorpus() throws Exception {
         var changed = new ArrayList<String>();
         int same = 0;
-        for (CorpusCase one : Files.isDirectory(CORPUS) ? CorpusReader.read(CORPUS) : List.<CorpusCase>of()) {
+        for (CorpusCase one : CorpusReader.readOrSkip()) {
             for (var service : services(one.names(), one.environment(), one.files())) {
                 if (returned(service, DefaultValues.LEFT_OUT).equals(service)) {
                     same++;
