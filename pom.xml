@@ -21,7 +21,7 @@
 
   <properties>
     <!-- The version of all modules. -->
-    <revision>1.0.0</revision>
+    <revision>1.1.0</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>

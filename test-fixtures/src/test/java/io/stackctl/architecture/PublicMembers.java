@@ -1,12 +1,15 @@
 package io.stackctl.architecture;
 
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,15 +23,31 @@ final class PublicMembers {
     static SortedSet<String> of(Path... classes) throws IOException {
         var members = new PublicMembers();
         for (var directory : classes) {
+            Predicate<String> isExported = exportedPackages(directory);
             try (var files = Files.walk(directory)) {
                 files.map(file -> directory.relativize(file).toString())
                         .filter(file -> file.endsWith(".class") && !file.contains("-info"))
                         .map(file -> file.substring(0, file.length() - ".class".length())
                                 .replace('/', '.'))
+                        .filter(name -> isExported.test(name.substring(0, name.lastIndexOf('.'))))
                         .forEach(members::add);
             }
         }
         return members.lines;
+    }
+
+    /** Without a module descriptor, every package is API. */
+    private static Predicate<String> exportedPackages(Path classes) throws IOException {
+        var descriptor = classes.resolve("module-info.class");
+        if (!Files.exists(descriptor)) {
+            return _ -> true;
+        }
+        try (var in = Files.newInputStream(descriptor)) {
+            Set<String> exported = ModuleDescriptor.read(in).exports().stream()
+                    .map(ModuleDescriptor.Exports::source)
+                    .collect(Collectors.toSet());
+            return exported::contains;
+        }
     }
 
     private void add(String name) {

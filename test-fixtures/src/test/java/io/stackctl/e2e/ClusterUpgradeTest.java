@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Upgrades a cluster one node at a time, while its services are under load. */
 @Tag("cluster")
@@ -34,9 +34,10 @@ class ClusterUpgradeTest {
         upgrade(FormerBuild.FORMAT_1, managers, order);
     }
 
-    @Test
-    void thePreviousReleaseIsUpgradedUnderLoadWithoutRestartingAContainer() throws IOException {
-        upgrade(FormerBuild.PREVIOUS, 3, "2 3 1");
+    @ParameterizedTest
+    @ValueSource(strings = {FormerBuild.FORMAT_7, FormerBuild.PREVIOUS})
+    void aRecentReleaseIsUpgradedUnderLoadWithoutRestartingAContainer(String release) throws IOException {
+        upgrade(release, 3, "2 3 1");
     }
 
     private static void upgrade(String release, int managers, String order) throws IOException {

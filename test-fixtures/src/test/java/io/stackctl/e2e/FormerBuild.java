@@ -11,8 +11,11 @@ final class FormerBuild {
     /** A version without multi-node networks, in which each node served DNS and published ports for its own tasks. */
     static final String FORMAT_1 = "57e800e";
 
-    /** The latest release, which writes log format 7. */
-    static final String PREVIOUS = "36f2c95";
+    /** A version without OIDC event conditions, which recorded no anonymous volumes and kept no writes to project files. */
+    static final String FORMAT_7 = "36f2c95";
+
+    /** The latest release, 1.0.0, which writes log format 8. */
+    static final String PREVIOUS = "32895a6";
 
     private FormerBuild() {}
 

@@ -12,10 +12,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Upgrades three managers of the previous release one at a time, and uses the mixed cluster with both CLIs. No task has to start. */
+/** Upgrades three managers of an earlier release one at a time, and uses the mixed cluster with both CLIs. No task has to start. */
 @Tag("cluster")
 class PreviousReleaseTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -23,10 +24,11 @@ class PreviousReleaseTest {
     @TempDir
     private Path root;
 
-    private final Path previous = FormerBuild.of(FormerBuild.PREVIOUS);
-
-    @Test
-    void bothVersionsWorkTogetherAndNewConditionsWaitForTheLastManager() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {FormerBuild.FORMAT_7, FormerBuild.PREVIOUS})
+    void bothVersionsWorkTogetherAndNewConditionsWaitForTheLastManager(String commit) throws Exception {
+        var previous = FormerBuild.of(commit);
+        boolean isFormat7 = commit.equals(FormerBuild.FORMAT_7);
         var engine = "unix://" + root.resolve("no-engine.sock");
         try (var issuer = new LoopbackIssuer();
                 var first = Installation.ofBuild(previous, root, engine, true);
@@ -53,18 +55,24 @@ class PreviousReleaseTest {
                     "STACKCTL_CERTIFICATE",
                     root.resolve("job.pem").toString()));
             assertThat(CliRun.with(job, "swarm", "trust", "login").all()).startsWith("exit code 0");
-            assertThat(CliRun.with(job, "doctor").out())
-                    .contains("not checked: Permission denied")
-                    .doesNotContain("cluster recover");
+            var findings = CliRun.with(job, "doctor").out();
+            assertThat(findings).doesNotContain("cluster recover");
+            if (isFormat7) {
+                assertThat(findings).contains("not checked: Permission denied");
+            }
 
             int version = 0;
             for (var next : List.of(third, first, second)) {
-                assertThat(third.query(strict).all()).contains("exit code 1", "pgrade");
+                if (isFormat7) {
+                    assertThat(third.query(strict).all()).contains("exit code 1", "pgrade");
+                }
                 assertThat(next.query("swarm", "trust", "ls", "-q").output()).isEqualTo("loose\n");
                 assertThat(CliRun.with(job, deploy(first, ++version).split(" ", -1))
                                 .all())
                         .startsWith("exit code 0");
-                assertThat(previousCli(third, deploy(first, ++version)).all()).startsWith("exit code 0");
+                assertThat(previousCli(previous, third, deploy(first, ++version))
+                                .all())
+                        .startsWith("exit code 0");
 
                 next.upgrade();
                 ManagersTest.awaitManagers(next, 1, 2);
@@ -80,8 +88,9 @@ class PreviousReleaseTest {
                     LIMIT,
                     () -> first.query(strict).code() == 0);
             assertThat(first.query("history", "-q", "shop").output().lines()).hasSize(version);
-            assertThat(previousCli(second, "swarm trust ls -q").all()).contains("exit code 0", "loose\nstrict");
-            assertThat(previousCli(second, "ps shop").all()).contains("exit code 0", "app:" + version);
+            assertThat(previousCli(previous, second, "swarm trust ls -q").all())
+                    .contains("exit code 0", "loose\nstrict");
+            assertThat(previousCli(previous, second, "ps shop").all()).contains("exit code 0", "app:" + version);
             assertThat(first.shell(previous.resolve("bin/stackctl") + " -H tcp://" + first.address() + " --certificate "
                                     + root.resolve("job.pem") + " node ls")
                             .all())
@@ -94,7 +103,8 @@ class PreviousReleaseTest {
                 + host.write("shop.yml", "services: {web: {image: 'app:" + version + "'}}") + " shop";
     }
 
-    private Installation.Ended previousCli(Installation host, String arguments) throws IOException {
+    private static Installation.Ended previousCli(Path previous, Installation host, String arguments)
+            throws IOException {
         return host.shell(previous.resolve("bin/stackctl") + " " + arguments);
     }
 }

@@ -1,16 +1,17 @@
 package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.lab.Lab;
+import io.stackctl.spec.StoredReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,8 +22,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("cluster")
 class ReleasedNodesTest {
-    private static final Path RELEASED =
-            Path.of("..", "..", "shared", "released").toAbsolutePath().normalize();
+    private static final Path RELEASED = Path.of("..", "cluster-node", "src", "test", "resources", "released")
+            .toAbsolutePath()
+            .normalize();
+
+    private static final Pattern STORED_IMAGE = Pattern.compile(Pattern.quote(StoredReference.PREFIX) + "[^\"]+");
 
     /** Creates the image that the stacks name, and their volumes with a file that holds the volume's name. */
     private static final String ENGINE = """
@@ -36,15 +40,19 @@ class ReleasedNodesTest {
             """;
 
     @ParameterizedTest
-    @CsvSource({"57e800e, shop_web, false", "b0a0f09, shop_db, false", "36f2c95, shop_db, true"})
+    @CsvSource({
+        "57e800e, shop_web, false",
+        "b0a0f09, shop_db, false",
+        "36f2c95, shop_db, true",
+        "32895a6, shop_db, true"
+    })
     void theStacksAreUnchangedAndTheirServicesFindTheirVolumes(String commit, String service, boolean hasProject)
             throws IOException {
-        assumeTrue(Files.isDirectory(RELEASED), "../shared/released does not exist");
         var expected = Files.readString(RELEASED.resolve(commit).resolve("expected.txt"));
         try (var cluster = new LabCluster(Lab.start(1), 1)) {
             var node = cluster.member(1);
             var host = node.host();
-            host.run("export DOCKER_HOST=" + host.engine().address() + "\n" + ENGINE);
+            host.run("export DOCKER_HOST=" + host.engine().address() + "\n" + ENGINE + tagStoredImage(expected));
             var data = Files.createDirectory(host.directory().resolve("data"));
             var archive = RELEASED.resolve(commit).resolve("node.tar.gz");
             Commands.require(List.of("tar", "-xzf", archive.toString(), "-C", data.toString()));
@@ -64,11 +72,30 @@ class ReleasedNodesTest {
                     node.good("start", "demo");
                     assertThat(read(node, "demo_idle", "/data/marker")).isEqualTo("demo_dir.data\n");
                     assertThat(node.good("exec", "demo_idle", "ls", "/www")).isNotBlank();
+                    assertLoadsStoredImage(node);
                 }
             } finally {
                 cluster.keepLogs("released-" + commit);
             }
         }
+    }
+
+    /** The archives omit the layer of the project's stored image, so the engine gets a substitute under that name. */
+    private static String tagStoredImage(String exports) {
+        var image = STORED_IMAGE.matcher(exports);
+        return image.find() ? "docker tag bb:1 " + StoredReference.inEngine(image.group()) : "";
+    }
+
+    /** The image is complete in the archive. It contains no program, so its task never runs. */
+    private static void assertLoadsStoredImage(Member node) {
+        node.good("service", "create", "--detach", "--name", "tiny", "tiny:1", "/marker");
+        var docker = Commands.path("docker", "docker.io");
+        var engine = node.host().engine().address();
+        Await.until(
+                "the engine has the stored image",
+                LabCluster.LIMIT,
+                () -> Commands.output(docker, "-H", engine, "image", "ls", "--format", "{{.Repository}}")
+                        .contains(StoredReference.PREFIX + "tiny"));
     }
 
     /** The stored tasks have no containers on this engine, so the node replaces them first. */
