@@ -53,22 +53,22 @@
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
 
-    <!-- Skips the tests of every module except test-fixtures. ./verify sets it for steps that run only tagged tests. -->
-    <modules.test.skip>${maven.test.skip}</modules.test.skip>
-    <!-- Skips the tests of cluster-node. ./verify clears it for the store step, whose tests are there. -->
-    <node.test.skip>${modules.test.skip}</node.test.skip>
-    <!-- Skips test compilation. ./verify sets it, because concurrent steps share the test classes. -->
-    <tests.compile.skip>${maven.test.skip}</tests.compile.skip>
     <maven.test.skip>false</maven.test.skip>
+    <tests.compile.skip>${maven.test.skip}</tests.compile.skip>
     <stackctl.test.reports>surefire-reports</stackctl.test.reports>
-    <!-- Tier 4 enables the optimizing JIT compiler. ./verify selects it for CPU-bound tests. -->
-    <stackctl.test.tier>1</stackctl.test.tier>
     <!-- Huge pages avoid many page faults in virtual machines. The option exists only on Linux. -->
-    <stackctl.test.argLine>-Dcom.google.protobuf.use_unsafe_pre22_gencode --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=${stackctl.test.tier} -Dorg.slf4j.simpleLogger.defaultLogLevel=warn</stackctl.test.argLine>
-    <!-- Initial heap options for tests. ./verify sets them for the store tests. -->
-    <stackctl.test.heap/>
-    <!-- Time limit in seconds for one test process. ./verify raises it for the cluster tests. -->
-    <stackctl.test.limit>2400</stackctl.test.limit>
+    <stackctl.test.argLine>-Dcom.google.protobuf.use_unsafe_pre22_gencode --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dorg.slf4j.simpleLogger.defaultLogLevel=warn</stackctl.test.argLine>
+    <!-- Seconds until a test process is killed. Before that, a test that hangs fails with a thread dump. -->
+    <stackctl.test.limit>14400</stackctl.test.limit>
+    <stackctl.test.junit>
+      junit.jupiter.execution.timeout.default = 15 m
+      junit.jupiter.execution.timeout.threaddump.enabled = true
+    </stackctl.test.junit>
+
+    <!-- Surefire runs the tests that have no tag. Failsafe runs the others, selected by the profiles of test-fixtures and cluster-node. -->
+    <unit.groups>none()</unit.groups>
+    <unit.skip>${maven.test.skip}</unit.skip>
+    <unit.forks>2</unit.forks>
   </properties>
 
   <dependencyManagement>
@@ -183,22 +183,39 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${stackctl.test.argLine} ${stackctl.test.heap}</argLine>
-            <skip>${modules.test.skip}</skip>
+            <!-- Unit tests run each line only a few times, so the optimizing compiler costs more than it saves. -->
+            <argLine>${stackctl.test.argLine} -XX:TieredStopAtLevel=1</argLine>
+            <groups>${unit.groups}</groups>
+            <skip>${unit.skip}</skip>
+            <forkCount>${unit.forks}</forkCount>
             <reportsDirectory>${project.build.directory}/${stackctl.test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <useModulePath>false</useModulePath>
-            <!-- A test that hangs fails with a thread dump. A process that cannot produce one is killed. -->
             <forkedProcessTimeoutInSeconds>${stackctl.test.limit}</forkedProcessTimeoutInSeconds>
-            <properties>
-              <configurationParameters>
-                junit.jupiter.execution.timeout.default = 15 m
-                junit.jupiter.execution.timeout.threaddump.enabled = true
-              </configurationParameters>
-            </properties>
+            <properties><configurationParameters>${stackctl.test.junit}</configurationParameters></properties>
           </configuration>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.6.1</version>
+          <configuration>
+            <includes><include>**/*Test.java</include></includes>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <reportsDirectory>${project.build.directory}/${stackctl.test.reports}</reportsDirectory>
+            <trimStackTrace>false</trimStackTrace>
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <useModulePath>false</useModulePath>
+            <forkedProcessTimeoutInSeconds>${stackctl.test.limit}</forkedProcessTimeoutInSeconds>
+            <properties><configurationParameters>${stackctl.test.junit}</configurationParameters></properties>
+          </configuration>
+          <executions>
+            <execution><id>tests</id><goals><goal>integration-test</goal></goals></execution>
+            <execution><id>results</id><goals><goal>verify</goal></goals><configuration><failIfNoTests>true</failIfNoTests></configuration></execution>
+          </executions>
+        </plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
@@ -251,6 +268,29 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- -Dtest=NAME runs that test whatever its tags are. -->
+      <id>named-test</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><unit.groups>any() | none()</unit.groups><unit.forks>1</unit.forks></properties>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><unit.skip>true</unit.skip></properties>
+    </profile>
+    <profile>
+      <!-- Tests what the previous command built. -->
+      <id>prebuilt</id>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+        <protobuf.skip>true</protobuf.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <tests.compile.skip>true</tests.compile.skip>
+        <maven.gitcommitid.skip>true</maven.gitcommitid.skip>
+      </properties>
+    </profile>
     <profile>
       <!-- Without .git the plugin writes no build information, not even the version. -->
       <id>source-archive</id>

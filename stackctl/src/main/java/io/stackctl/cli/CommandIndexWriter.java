@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
  * parameter: its kind, its names or {@code -}, and the field or method that receives the value. Method names end with
  * {@link #METHOD}.
  */
-final class CommandIndexWriter {
+public final class CommandIndexWriter {
     static final String FLAG = "flag";
     static final String TEXT = "text";
     static final String LIST = "list";

@@ -1,13 +1,10 @@
 package io.stackctl.e2e;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.stackctl.fixtures.Installers;
 import java.nio.file.Path;
 
 /** The pinned Docker clients for tests with the tag {@code clients}. {@code test-fixtures/client-programs} installs them on first use. */
 final class ClientPrograms {
-    private static final Path INSTALLER = Path.of("client-programs").toAbsolutePath();
-
     private ClientPrograms() {}
 
     /** Docker CLI 29. */
@@ -36,20 +33,6 @@ final class ClientPrograms {
     }
 
     private static Path directory() {
-        try {
-            var process = new ProcessBuilder(INSTALLER.toString())
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            var directory = process.inputReader().readLine();
-            if (process.waitFor() != 0 || directory == null) {
-                throw new IllegalStateException("cannot install the Docker clients; see the output above");
-            }
-            return Path.of(directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while installing the Docker clients", e);
-        }
+        return Installers.install("client-programs");
     }
 }

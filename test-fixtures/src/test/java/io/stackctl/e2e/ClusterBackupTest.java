@@ -2,14 +2,11 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,7 +134,7 @@ class ClusterBackupTest {
     }
 
     private static void assertOnlyTheOwnersPipelineRestores(Member manager, Path directory) {
-        var other = pipeline(manager, directory, "blog");
+        var other = manager.pipeline(directory, "blog");
         assertThat(other.apply("backup ls -q").out()).isEmpty();
         assertThat(other.apply("backup status").all()).doesNotContain("shop");
         assertThat(other.apply("backup now shop").err()).contains("found no volume");
@@ -145,33 +142,11 @@ class ClusterBackupTest {
         assertThat(other.apply("backup restore --as blog shop").err()).contains("no matching backup");
         assertThat(other.apply("backup verify").err()).contains("needs role admin");
 
-        var owner = pipeline(manager, directory, "shop");
+        var owner = manager.pipeline(directory, "shop");
         assertThat(owner.apply("backup restore --as blog shop").err()).contains("Permission denied");
         assertThat(owner.apply("backup export shop_app").out()).isEqualTo("saved\n");
         var restore = owner.apply("backup restore shop");
         assertThat(restore.code()).as(restore.all()).isZero();
-    }
-
-    /** A client with the deploy role. It runs on the manager's host, because the test's process cannot reach the lab. */
-    private static Function<String, CliRun> pipeline(Member manager, Path directory, String stack) {
-        var certificate = directory.resolve(stack + ".pem");
-        manager.good(
-                "swarm", "client", "create", stack, "--role", "deploy", "--stack", stack, "-o", certificate.toString());
-        return command -> {
-            manager.host()
-                    .run(
-                            "cd '%s'; code=0; '%s' --host tcp://%s --certificate '%s' %s >out 2>err </dev/null || code=$?; echo $code >code"
-                                    .formatted(directory, Member.STACKCTL, manager.address(), certificate, command));
-            try {
-                return new CliRun(
-                        Integer.parseInt(
-                                Files.readString(directory.resolve("code")).strip()),
-                        Files.readString(directory.resolve("out")),
-                        Files.readString(directory.resolve("err")));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        };
     }
 
     private static void write(Member manager, String text) {

@@ -15,11 +15,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Nodes report real problems of their hosts, and recover from them without help. Each data directory is a small tmpfs. */
 @Tag("cluster")
-@Isolated("four nodes need the whole host")
+@Tag("exclusive")
 class ClusterConditionsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String STANDBY = "this manager is on standby because the disk";

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * No operator action causes a request to a service to fail. For a longer run, pass {@code -Dload.requests=100000
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("cluster")
 @Tag(SharedLab.TAG)
-@Isolated("five nodes need the whole host")
 class ClusterLoadTest {
     private static final long REQUESTS = Long.getLong("load.requests", 10_000);
 

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Three managers and two workers, each on a host with its own engine. These are the cluster tests that run with the
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("e2e")
 @Tag("cluster")
 @Tag(SharedLab.TAG)
-@Isolated("five nodes need the whole host")
 class ClusterTest {
     static final String FIVE = """
             services:

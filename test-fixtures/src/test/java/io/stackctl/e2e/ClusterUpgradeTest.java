@@ -12,14 +12,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Upgrades a cluster one node at a time, while its services are under load. */
 @Tag("cluster")
-@Isolated("three nodes need the whole host")
+@Tag("exclusive")
 class ClusterUpgradeTest {
     private static final long SOME = 1_000;
 

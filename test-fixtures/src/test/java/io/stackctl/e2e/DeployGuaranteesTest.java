@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * at a time.
  */
 @Tag("e2e")
-@Order(Integer.MAX_VALUE)
 class DeployGuaranteesTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

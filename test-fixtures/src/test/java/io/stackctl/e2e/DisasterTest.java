@@ -12,11 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests the procedures in docs/backups.md for losing the quorum or all managers. */
 @Tag("cluster")
-@Isolated("five nodes need the whole host")
+@Tag("exclusive")
 class DisasterTest {
     private static final String PASSPHRASE = "correct horse battery staple\n";
     private static final String STACK = """
@@ -153,7 +152,6 @@ class DisasterTest {
     @Tag("e2e")
     void aClusterWhoseManagersAreAllLostComesBackFromABackupOnItsAddressAndOnANewHost() {
         try (var cluster = new LabCluster(Lab.start(3), 1)) {
-            AotCaches.make();
             cluster.members().forEach(Member::startDaemon);
             cluster.members().forEach(Member::awaitDaemon);
             var manager = cluster.member(1);

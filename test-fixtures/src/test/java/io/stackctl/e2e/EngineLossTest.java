@@ -18,14 +18,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests restarts of the engine and of the whole host. */
 @Tag("e2e")
-@Order(Integer.MAX_VALUE - 1)
 class EngineLossTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String STACK = """

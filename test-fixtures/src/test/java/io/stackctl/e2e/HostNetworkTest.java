@@ -40,7 +40,6 @@ class HostNetworkTest {
     /** The second host has a VPN that routes the start of the address pool in its own table, as Tailscale does. */
     @BeforeAll
     void found() {
-        AotCaches.make();
         cluster = new LabCluster(Lab.start(3), 2);
         first = cluster.member(1);
         second = cluster.member(2);

@@ -15,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,42 +30,36 @@ class ImageStoresTest {
     @TempDir
     static Path root;
 
-    private static TestEngine classic;
-    private static TestEngine containerd;
-
-    @BeforeAll
-    static void boot() throws IOException {
-        classic = engine(false);
-        containerd = engine(true);
-    }
-
-    private static TestEngine engine(boolean snapshotter) throws IOException {
+    private static EngineOptions options(boolean snapshotter) throws IOException {
         var config = Files.writeString(
                 root.resolve(snapshotter + ".json"), "{\"features\":{\"containerd-snapshotter\":" + snapshotter + "}}");
-        var engine = TestEngine.start(new EngineOptions(false, List.of("--config-file", config.toString())));
+        return new EngineOptions(false, List.of("--config-file", config.toString()));
+    }
+
+    private static void assertStore(TestEngine engine, boolean snapshotter) {
         var info = docker(engine).good("info", "--format", "{{.ServerVersion}} {{.Driver}} {{.DriverStatus}}");
         assertThat(info.contains("io.containerd.snapshotter"))
                 .as(info)
                 .isEqualTo(snapshotter && !info.contains("20.10."));
-        return engine;
-    }
-
-    @AfterAll
-    static void stop() {
-        try (var _ = classic;
-                var _ = containerd) {
-            // Closes both, even if the first fails.
-        }
     }
 
     @Test
     void fromTheClassicStoreToContainerd() throws Exception {
-        travel("there/app:1", classic, containerd);
+        travel("there/app:1", true);
     }
 
     @Test
     void fromContainerdToTheClassicStore() throws Exception {
-        travel("localhost:5000/back", containerd, classic);
+        travel("localhost:5000/back", false);
+    }
+
+    private void travel(String name, boolean toContainerd) throws Exception {
+        try (var client = TestEngine.startWithoutNetwork(options(!toContainerd));
+                var node = TestEngine.start(options(toContainerd))) {
+            assertStore(client, !toContainerd);
+            assertStore(node, toContainerd);
+            travel(name, client, node);
+        }
     }
 
     private void travel(String name, TestEngine client, TestEngine node) throws Exception {

@@ -130,7 +130,6 @@ public final class Installation implements AutoCloseable {
         this.directory = directory;
         this.engine = engine;
         this.environment = Map.copyOf(environment);
-        AotCaches.make();
         this.daemon = startDaemon();
     }
 

@@ -77,7 +77,6 @@ public final class LabCluster implements AutoCloseable {
     }
 
     private static LabCluster found(LabCluster cluster) {
-        AotCaches.make();
         try {
             cluster.members.forEach(Member::startDaemon);
             cluster.members.forEach(Member::awaitDaemon);

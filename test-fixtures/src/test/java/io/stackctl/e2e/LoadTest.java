@@ -2,6 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.FreePorts;
 import io.stackctl.fixtures.engine.TestImages;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No request fails while a service changes. {@code docs/benchmarks/run requests} runs a longer version. */
 @Tag("e2e")
+@Tag("exclusive")
 class LoadTest {
     private static final int REQUESTS = 1_000;
 
@@ -31,6 +33,7 @@ class LoadTest {
         stack.rollback();
         stack.scale(1);
         stack.scale(2);
+        Await.until("enough requests were sent", LabCluster.LIMIT, () -> stack.responded() > REQUESTS);
         var counts = stack.end();
         assertThat(counts.failures())
                 .as("failures beside %s successful requests", counts.good())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.FreePorts;
+import io.stackctl.fixtures.Privileges;
 import io.stackctl.node.DaemonBugs;
 import io.stackctl.node.NodeDaemon;
 import io.stackctl.node.control.ContainedBugs;
@@ -59,8 +60,7 @@ public final class LocalDaemon implements AutoCloseable {
     }
 
     public void start() {
-        Assumptions.assumeTrue(
-                "root".equals(System.getProperty("user.name")), "requires root to mount the daemon's tmpfs");
+        Assumptions.assumeTrue(Privileges.canMount(), "requires the privilege to mount the daemon's tmpfs");
         var config = new NodeConfig(
                 data(),
                 directory.resolve("run"),

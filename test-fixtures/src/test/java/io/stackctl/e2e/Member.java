@@ -18,11 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A lab host that runs the daemon of the built tree. */
 public final class Member {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Path STACKD =
             Path.of("..", "bin", "stackd").toAbsolutePath().normalize();
     static final Path STACKCTL = STACKD.resolveSibling("stackctl");
@@ -193,6 +194,26 @@ public final class Member {
                 .as("%s: %s\n%s", name(), String.join(" ", arguments), run.all())
                 .isZero();
         return run.out();
+    }
+
+    /** A client with the deploy role. It runs on this host, because the test's process cannot reach the lab. */
+    Function<String, CliRun> pipeline(Path directory, String stack) {
+        var certificate = directory.resolve(stack + ".pem");
+        good("swarm", "client", "create", stack, "--role", "deploy", "--stack", stack, "-o", certificate.toString());
+        return command -> {
+            host.run(
+                    "cd '%s'; code=0; '%s' --host tcp://%s --certificate '%s' %s >out 2>err </dev/null || code=$?; echo $code >code"
+                            .formatted(directory, STACKCTL, address(), certificate, command));
+            try {
+                return new CliRun(
+                        Integer.parseInt(
+                                Files.readString(directory.resolve("code")).strip()),
+                        Files.readString(directory.resolve("out")),
+                        Files.readString(directory.resolve("err")));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
     }
 
     public Path write(String file, String text) {

@@ -18,12 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Network misconfigurations between nodes are detected and reported with the affected node's name. */
 @Tag("cluster")
 @Tag(SharedLab.TAG)
-@Isolated("five nodes need the whole host")
 class NodeConnectivityTest {
     @RegisterExtension
     private static final SharedLab LAB = new SharedLab();

@@ -2,6 +2,7 @@ package io.stackctl.e2e;
 
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.Installers;
 import io.stackctl.fixtures.lab.Fabric;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ final class S3Server implements AutoCloseable {
                             .anyMatch(entry -> Files.isExecutable(Path.of(entry, "micromamba"))),
                     "needs micromamba on the PATH");
             Commands.require(
-                    List.of(
+                    Installers.online(List.of(
                             "micromamba",
                             "create",
                             "--quiet",
@@ -48,7 +49,7 @@ final class S3Server implements AutoCloseable {
                             "--override-channels",
                             "--channel",
                             "conda-forge",
-                            "minio-server=" + VERSION),
+                            "minio-server=" + VERSION)),
                     Duration.ofMinutes(10));
         }
         return prefix.resolve("bin/minio");

@@ -98,7 +98,6 @@ public final class SampleProject implements AutoCloseable {
     }
 
     private void formCluster() {
-        AotCaches.make();
         nodes().forEach(Member::startDaemon);
         nodes().forEach(Member::awaitDaemon);
         manager().good("swarm", "init", "--advertise-addr", manager().address());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * cluster is repaired and emptied before each test, which is itself a test, and replaced if that fails.
  */
 final class SharedLab implements BeforeAllCallback, BeforeEachCallback, AfterTestExecutionCallback, AfterAllCallback {
-    /** {@code ./verify} runs the classes with this tag in one process, because even an idle lab needs a quarter of a core. */
+    /** Failsafe runs the classes with this tag in one process, with no other test beside them. */
     static final String TAG = "shared-lab";
 
     private static final int MANAGERS = 3;

@@ -10,10 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/**
- * One engine and one daemon shared by all tests that do not kill them, because starting them takes longer than most
- * tests. Each test uses its own stacks. Both are stopped at the end of the run.
- */
+/** One engine and one daemon for the tests of a class. Each test uses its own stacks, and kills neither program. */
 final class SharedNode implements BeforeAllCallback {
     private @Nullable Both both;
 
@@ -40,8 +37,7 @@ final class SharedNode implements BeforeAllCallback {
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        both = context.getRoot()
-                .getStore(ExtensionContext.Namespace.GLOBAL)
+        both = context.getStore(ExtensionContext.Namespace.GLOBAL)
                 .getOrComputeIfAbsent(Both.class, _ -> Both.start(), Both.class);
     }
 

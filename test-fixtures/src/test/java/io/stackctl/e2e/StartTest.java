@@ -2,6 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cli.CommandIndexWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,8 @@ class StartTest {
 
     @Test
     void aListOfTasksLoadsNoMoreClassesThanItDid(@TempDir Path directory) throws IOException, InterruptedException {
-        AotCaches.make();
+        var index = directory.resolve("commands");
+        CommandIndexWriter.main(new String[] {index.toString()});
         var file = Files.writeString(directory.resolve("stack.yml"), "services: {web: {image: \"web:1\"}}\n");
         try (var daemon = new LocalDaemon(directory, "m")) {
             daemon.init();
@@ -33,7 +35,10 @@ class StartTest {
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());
             command.environment().put("STACKCTL_HOST", daemon.host());
-            command.environment().put("STACKCTL_JAVA_OPTIONS", "-XX:AOTMode=off -Xlog:class+load:file=" + loaded);
+            command.environment()
+                    .put(
+                            "STACKCTL_JAVA_OPTIONS",
+                            "-XX:AOTMode=off -Xlog:class+load:file=" + loaded + " -Dstackctl.forms=" + index);
             int code = command.start().waitFor();
 
             assertThat(output).content().contains("app_web.1");

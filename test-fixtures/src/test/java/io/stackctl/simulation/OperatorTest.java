@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
  * The first seed of each kind of failure is printed with its shrunken script.
  */
 @Tag("simulation")
+@Tag("seeded")
 class OperatorTest {
     private static final int SEEDS = 5_000;
     private static final int SHOWN = 30;

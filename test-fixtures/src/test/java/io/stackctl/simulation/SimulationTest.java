@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dsimulation.first=N} sets the first seed, and {@code -Dsimulation.seed=N} runs a single seed.
  */
 @Tag("simulation")
+@Tag("seeded")
 class SimulationTest {
     private static final int SHOWN = 10;
 

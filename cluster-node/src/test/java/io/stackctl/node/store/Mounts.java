@@ -1,6 +1,7 @@
 package io.stackctl.node.store;
 
 import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.Privileges;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ final class Mounts implements AutoCloseable {
 
     Mounts(Path directory) {
         Assumptions.assumeTrue(
-                "root".equals(System.getProperty("user.name")) && Files.exists(Path.of("/dev/loop-control")),
+                Privileges.canMount() && Files.exists(Path.of("/dev/loop-control")),
                 "requires root and loop devices to create file systems");
         this.directory = directory;
     }
