@@ -1,20 +1,12 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.commands.stack.DiffCommand;
-import io.stackctl.cli.commands.system.InspectCommand;
-import io.stackctl.cli.completion.CompletionCommand;
-import io.stackctl.cli.framework.ColorChoice;
-import io.stackctl.cli.framework.OutputChoice;
-import io.stackctl.cli.framework.ProgressChoice;
-import io.stackctl.cli.usage.TopCommand;
 import io.stackctl.cluster.CanarySize;
-import io.stackctl.cluster.Node;
-import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.TrustRule;
 import io.stackctl.compose.GoDurations;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Locale;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses flag values the way Docker's CLI does. */
@@ -25,20 +17,24 @@ final class Converters {
         commandLine.registerConverter(Boolean.class, Converters::flag);
         commandLine.registerConverter(boolean.class, Converters::flag);
         commandLine.registerConverter(Duration.class, Converters::duration);
-        commandLine.registerConverter(ColorChoice.class, text -> choice(ColorChoice.class, text));
-        commandLine.registerConverter(ProgressChoice.class, text -> choice(ProgressChoice.class, text));
-        commandLine.registerConverter(DiffCommand.PlanFormat.class, text -> choice(DiffCommand.PlanFormat.class, text));
-        commandLine.registerConverter(
-                StackRevision.OnFailure.class, text -> choice(StackRevision.OnFailure.class, text));
-        commandLine.registerConverter(TrustRule.Provider.class, text -> choice(TrustRule.Provider.class, text));
         commandLine.registerConverter(CanarySize.class, Converters::canary);
-        commandLine.registerConverter(Node.Availability.class, text -> choice(Node.Availability.class, text));
-        commandLine.registerConverter(Node.Role.class, text -> choice(Node.Role.class, text));
-        commandLine.registerConverter(OutputChoice.class, text -> choice(OutputChoice.class, text));
-        commandLine.registerConverter(
-                CompletionCommand.Shell.class, text -> choice(CompletionCommand.Shell.class, text));
-        commandLine.registerConverter(TopCommand.Grouping.class, text -> choice(TopCommand.Grouping.class, text));
-        commandLine.registerConverter(InspectCommand.Type.class, text -> choice(InspectCommand.Type.class, text));
+        registerEnums(commandLine);
+    }
+
+    /** Replaces picocli's conversion of every enum, which refuses the lowercase names that help prints. */
+    private static void registerEnums(CommandLine commandLine) {
+        for (ArgSpec argument : commandLine.getCommandSpec().args()) {
+            for (Class<?> type : argument.auxiliaryTypes()) {
+                if (type.isEnum()) {
+                    registerEnum(commandLine, type);
+                }
+            }
+        }
+        commandLine.getSubcommands().values().forEach(Converters::registerEnums);
+    }
+
+    private static <T> void registerEnum(CommandLine commandLine, Class<T> type) {
+        commandLine.registerConverter(type, text -> choice(type, text));
     }
 
     private static boolean flag(String text) {
@@ -62,11 +58,12 @@ final class Converters {
                         "expected a number of tasks, such as 1, or a percentage, such as 10%, not \"" + text + "\""));
     }
 
-    private static <T extends Enum<T>> T choice(Class<T> type, String text) {
-        var names = new java.util.ArrayList<String>();
+    /** Ignores case, because scripts for version 1.0.0 had to write {@code notify add --type SLACK}. */
+    private static <T> T choice(Class<T> type, String text) {
+        var names = new ArrayList<String>();
         for (T constant : type.getEnumConstants()) {
-            String name = constant.name().toLowerCase(Locale.ROOT);
-            if (name.equals(text)) {
+            String name = ((Enum<?>) constant).name().toLowerCase(Locale.ROOT);
+            if (name.equalsIgnoreCase(text)) {
                 return constant;
             }
             names.add(name);

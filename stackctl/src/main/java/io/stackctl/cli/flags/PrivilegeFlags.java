@@ -88,6 +88,6 @@ final class PrivilegeFlags {
     }
 
     private static long parseLimit(String text) throws FlagException {
-        return text.equals("-1") || text.equals("unlimited") ? -1 : Values.nonNegativeLong(text, Long.MAX_VALUE);
+        return text.equals("-1") || text.equals("unlimited") ? -1 : Values.nonNegativeLong(text);
     }
 }

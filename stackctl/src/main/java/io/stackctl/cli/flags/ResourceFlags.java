@@ -24,7 +24,7 @@ final class ResourceFlags {
                         "--limit-pids",
                         "N",
                         "Maximum number of processes per task (default: 0, unlimited)",
-                        (draft, value) -> draft.limitPids = Values.nonNegativeLong(value, Long.MAX_VALUE)),
+                        (draft, value) -> draft.limitPids = Values.nonNegativeLong(value)),
                 single(
                         "--reserve-cpu",
                         "CPUS",
@@ -44,8 +44,7 @@ final class ResourceFlags {
                 "user-defined resources",
                 (draft, value) -> {
                     var resource = KeyValue.parseStrict(value);
-                    draft.genericResources.put(
-                            resource.key(), Values.nonNegativeLong(resource.value(), Long.MAX_VALUE));
+                    draft.genericResources.put(resource.key(), Values.nonNegativeLong(resource.value()));
                 },
                 "KIND",
                 (draft, kind) -> {

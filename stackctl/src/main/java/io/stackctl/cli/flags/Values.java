@@ -3,6 +3,7 @@ package io.stackctl.cli.flags;
 import io.stackctl.compose.Cpus;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.compose.Sizes;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 final class Values {
     private static final long MIN_MEMORY_BYTES = 4L << 20;
     private static final long MIN_NANO_CPUS = 1_000_000;
+    private static final long MAX_NUMBER = 999_999_999_999_999_999L;
 
     private Values() {}
 
@@ -45,9 +47,16 @@ final class Values {
         return (int) nonNegativeLong(text, Integer.MAX_VALUE);
     }
 
-    static long nonNegativeLong(String text, long max) throws FlagException {
-        if (!text.matches("\\d{1,18}") || Long.parseLong(text) > max) {
+    static long nonNegativeLong(String text) throws FlagException {
+        return nonNegativeLong(text, MAX_NUMBER);
+    }
+
+    private static long nonNegativeLong(String text, long max) throws FlagException {
+        if (!text.matches("\\d+")) {
             throw new FlagException("expected a whole number, 0 or more");
+        }
+        if (new BigInteger(text).compareTo(BigInteger.valueOf(max)) > 0) {
+            throw new FlagException("must be at most " + max);
         }
         return Long.parseLong(text);
     }

@@ -213,7 +213,8 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
             return Optional.empty();
         }
         if (!tail.matches("\\d{1,9}")) {
-            throw CommandException.error("invalid number of lines: " + tail + ": expected a number or \"all\"");
+            String remedy = tail.matches("\\d+") ? "must be at most 999999999" : "expected a number or \"all\"";
+            throw CommandException.error("invalid number of lines: " + tail + ": " + remedy);
         }
         return Optional.of(Long.valueOf(tail));
     }

@@ -71,8 +71,10 @@ public final class ScaleServicesCommand implements Callable<Integer> {
             }
             var number = target.substring(equals + 1);
             if (!number.matches("\\d{1,9}")) {
-                throw CommandException.error(target.substring(0, equals) + ": invalid replicas value " + number
-                        + ": expected a whole number, 0 or more");
+                String remedy =
+                        number.matches("\\d+") ? "must be at most 999999999" : "expected a whole number, 0 or more";
+                throw CommandException.error(
+                        target.substring(0, equals) + ": invalid replicas value " + number + ": " + remedy);
             }
             replicaCounts.put(target.substring(0, equals), Integer.valueOf(number));
         }
