@@ -1,4 +1,4 @@
-# Builds every artifact for a tag such as v1.0.0, and attaches them to a draft release.
+# Tests a tag such as v1.0.0, builds every artifact, and attaches them to a draft release.
 name: release
 
 on:
@@ -9,7 +9,11 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   build:
+    needs: test
     strategy:
       fail-fast: false
       matrix:
@@ -31,7 +35,7 @@ jobs:
         run: |
           sudo git config --system --add safe.directory '*'
           sudo env "JAVA_HOME=$JAVA_HOME" ./package
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.runner }}
           path: dist/stack*
@@ -42,7 +46,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
       - name: Create the draft
         env:
           GH_TOKEN: ${{ github.token }}

@@ -1,0 +1,37 @@
+# Tests pull requests and main. The release workflow calls it before it builds.
+name: test
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+  workflow_call:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  # As a contributor runs it: without root or git history.
+  maven:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - run: mvn --batch-mode --no-transfer-progress verify
+
+  ci:
+    uses: ./.github/workflows/verify.yml
+    with:
+      name: ci
+      command: .ci/run
