@@ -36,6 +36,7 @@ import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.NodeAvailabilityMessage;
+import io.stackctl.wire.proto.UpdateClusterRequest;
 import io.stackctl.wire.proto.UpdateNodeRequest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -368,11 +369,17 @@ class TwoNodesTest {
     void aWorkerThatLeavesIsDownAtOnce() throws Exception {
         try (var worker = new Worker()) {
             worker.await(Node.State.READY);
+            // Silence alone must not mark the node down while the test waits.
+            var channel = new Dialer(loops, managersOwn()).dial(address);
+            var _ = ControlGrpc.newBlockingStub((io.grpc.Channel) channel)
+                    .updateCluster(UpdateClusterRequest.newBuilder()
+                            .setRequestId("node-down-after")
+                            .setNodeDownAfterMillis(LIMIT.multipliedBy(10).toMillis())
+                            .build());
+            channel.shutdownNow();
+
             worker.bench.leave();
-            Await.until(
-                    "the worker is down",
-                    Duration.ofSeconds(4),
-                    () -> node(worker.id).status().state() == Node.State.DOWN);
+            worker.await(Node.State.DOWN);
         }
     }
 

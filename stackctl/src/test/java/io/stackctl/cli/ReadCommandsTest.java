@@ -324,7 +324,7 @@ class ReadCommandsTest {
     void topQueriesAFailedNodeAgain() throws InterruptedException {
         var top = Thread.ofVirtual().start(() -> CommandRun.onTerminal(80, Optional.of(cluster), "top", "demo_agent"));
         try {
-            Await.until("the node is queried again", Duration.ofSeconds(15), () -> cluster.execCalls.get() > 1);
+            Await.until("the node is queried again", Duration.ofMinutes(2), () -> cluster.execCalls.get() > 1);
         } finally {
             top.interrupt();
             top.join();

@@ -23,7 +23,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 class HostileTextTest {
     private static final String HOSTILE =
             "evil\u001b[2J\u001b]0;title\u0007\u009b1m\rback\n```\n::error::forged\n ##[error]forged\tend";
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @TempDir
     static Path directory;

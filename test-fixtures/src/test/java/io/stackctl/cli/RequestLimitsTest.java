@@ -9,12 +9,12 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.NewService;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Counts above their limits are refused by the manager, whichever API sends them, and nothing is stored. */
@@ -96,9 +96,15 @@ class RequestLimitsTest {
     }
 
     @Test
-    @Timeout(15)
     void aRangeOfAllPortsIsRefusedQuickly() {
+        var before = cpuTime();
         assertThat(run("service create -d --name web -p 1-65535:1-65535 app:1").err())
                 .contains("too many published ports: the limit is 5000");
+        assertThat(cpuTime().minus(before)).isLessThan(Duration.ofSeconds(15));
+    }
+
+    /** Covers the CLI and the manager. Unlike elapsed time, it does not grow when other processes are busy. */
+    private static Duration cpuTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
     }
 }

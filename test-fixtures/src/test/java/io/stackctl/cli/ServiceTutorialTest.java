@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows Docker's swarm mode tutorial command by command, and tests manual changes to a stack's services. */
 class ServiceTutorialTest {
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @TempDir
     private Path directory = Path.of("");

@@ -41,7 +41,7 @@ class BoundDirectoriesTest {
             text.append("  s%d: %s [%s]}\n".formatted(i, SERVICE, mounts[i]));
         }
         var file = write("compose.yml", text.toString()).toString();
-        succeed(node, "deploy", "--project", "--resolve-image", "never", "--timeout", "40s", "-c", file, "wiki");
+        succeed(node, "deploy", "--project", "--resolve-image", "never", "--timeout", "2m", "-c", file, "wiki");
     }
 
     private static String shell(Installation node, String service, String script) {

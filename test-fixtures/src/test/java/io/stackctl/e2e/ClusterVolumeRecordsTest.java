@@ -61,6 +61,8 @@ class ClusterVolumeRecordsTest {
         manager.good("volume", "export", "--live", "-o", archive, "rows");
 
         lose("one_db", "rows");
+        manager.good("start", "--detach", "one_db");
+        awaitReason("one", "volume rows has disappeared");
         var waited = manager.run("start", "--timeout", "3s", "one_db");
         assertThat(waited.code()).as(waited.all()).isNotZero();
         assertThat(waited.all()).contains("volume rows has disappeared from node " + worker.name());

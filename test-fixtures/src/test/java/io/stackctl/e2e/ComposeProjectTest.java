@@ -39,7 +39,7 @@ class ComposeProjectTest {
                       back.end:
                     """.formatted(TestImages.BOX));
 
-            var deployed = node.query("deploy", "--timeout", "60s", "-c", file.toString(), "demo");
+            var deployed = node.query("deploy", "--timeout", "2m", "-c", file.toString(), "demo");
 
             assertThat(deployed.code()).as(deployed.all()).isZero();
             assertThat(node.query("service", "ps", "--format", "{{.CurrentState}}", "demo_prepare")

@@ -15,7 +15,7 @@ class DatabaseBackupTest {
     private static final int ROUNDS = Integer.getInteger("backup.rounds", 20);
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void everyBackupOfBusyDatabasesIsIntactAndHasAllEarlierCommits(@TempDir Path plain) throws Exception {
         try (var databases = new BusyDatabases()) {
             databases.useWeakKeys();

@@ -153,7 +153,7 @@ class DeployRoleOnNodesTest {
             throws IOException {
         var file = manager.write(stack + ".yml", text).toString();
         var arguments =
-                new ArrayList<>(List.of("deploy", "--resolve-image", "never", "--timeout", "30s", "-c", file, stack));
+                new ArrayList<>(List.of("deploy", "--resolve-image", "never", "--timeout", "90s", "-c", file, stack));
         arguments.addAll(1, List.of(flags));
         return run(variables, arguments.toArray(String[]::new));
     }

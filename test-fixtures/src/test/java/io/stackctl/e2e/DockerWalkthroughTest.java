@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows Docker's swarm mode tutorial with the Docker CLI and real containers. */
 @Tag("e2e")
 class DockerWalkthroughTest {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @RegisterExtension
     static final SharedNode SHARED = new SharedNode();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs commands in containers on a real engine, from a terminal or a pipe. */
 @Tag("e2e")
 class ExecTest {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private static TestEngine engine;
     private static Installation host;

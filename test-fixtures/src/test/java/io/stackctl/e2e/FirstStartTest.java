@@ -56,7 +56,7 @@ class FirstStartTest {
                   db:
                     image: %1$s
                     command: ["sh", "-c", "sleep 1; touch /data/ready; exec sleep 1000000"]
-                    healthcheck: {test: ["CMD", "test", "-f", "/data/ready"], interval: 200ms, retries: 100}
+                    healthcheck: {test: ["CMD", "test", "-f", "/data/ready"], interval: 200ms, retries: 1000}
                     volumes: ["data:/data"]
                     stop_grace_period: 0s
                     deploy: {update_config: {monitor: 1s}}

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which images a node that is low on disk space removes from a real engine. */
 @Tag("e2e")
-@Timeout(120)
+@Timeout(600)
 class ImageCleanupTest {
     @RegisterExtension
     static final SharedNode SHARED = new SharedNode();

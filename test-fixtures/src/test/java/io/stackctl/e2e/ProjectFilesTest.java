@@ -178,7 +178,7 @@ class ProjectFilesTest {
                                     "--on-failure",
                                     "rollback",
                                     "--timeout",
-                                    "25s",
+                                    "2m",
                                     "-c",
                                     file,
                                     "shop")

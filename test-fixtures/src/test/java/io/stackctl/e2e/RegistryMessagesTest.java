@@ -125,7 +125,7 @@ class RegistryMessagesTest {
         engine.tagImageCmd(TestImages.IDLE_2, "local/moved", "dev").exec();
         Await.until(
                 "a deploy warns about the older image",
-                Duration.ofSeconds(30),
+                Duration.ofMinutes(2),
                 () -> host.query("deploy", "-c", moved, "moved").errors().contains("older image"));
         var second = host.query("deploy", "-c", moved, "moved");
         assertThat(second.code()).as(second.all()).isZero();

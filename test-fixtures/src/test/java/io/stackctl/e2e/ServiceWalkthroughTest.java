@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Follows the service commands of Docker's swarm tutorial, with real containers. */
 @Tag("e2e")
 class ServiceWalkthroughTest {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @RegisterExtension
     static final SharedNode SHARED = new SharedNode();

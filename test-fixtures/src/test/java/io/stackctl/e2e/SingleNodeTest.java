@@ -33,15 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
 class SingleNodeTest {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private static TestEngine engine;
 
     @TempDir
     static Path root;
 
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
+    private final HttpClient http = HttpClient.newHttpClient();
     private Installation host;
     private int port;
 
@@ -113,7 +112,7 @@ class SingleNodeTest {
 
         var changed = deploy(stack(TestImages.ECHO_2));
         assertThat(changed.code()).as(changed.all()).isZero();
-        assertThat(get("/version")).contains("2");
+        assertThat(get("/version", LIMIT)).contains("2");
 
         assertThat(host.query("events", "--filter", "stack=demo", "--format", "{{.Type}} {{.Event}} {{.Name}}")
                         .output()
@@ -305,9 +304,13 @@ class SingleNodeTest {
 
     /** The response body, or empty if the request fails. */
     private Optional<String> get(String path) {
+        return get(path, Duration.ofSeconds(2));
+    }
+
+    private Optional<String> get(String path, Duration timeout) {
         try {
             var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                    .timeout(Duration.ofSeconds(2))
+                    .timeout(timeout)
                     .build();
             var response = http.send(request, HttpResponse.BodyHandlers.ofString());
             return Optional.of(response.body().strip());

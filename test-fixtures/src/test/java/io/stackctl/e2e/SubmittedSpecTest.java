@@ -95,7 +95,7 @@ class SubmittedSpecTest {
         api.post("/services/web/update?version=" + before.at("/Version/Index"), spec);
         Await.until(
                 "the update has finished",
-                Duration.ofSeconds(20),
+                Duration.ofMinutes(2),
                 () -> !daemon.good("service", "inspect", "web").contains("\"updating\""));
         var after = api.get("/services/web").body();
         return after.at("/PreviousSpec/TaskTemplate/ContainerSpec/Image").asString("") + " "

@@ -11,7 +11,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs the CLI in a separate JVM. */
 final class CliProcess {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration CPU_LIMIT = Duration.ofMinutes(2);
+
+    /** Ends a process that is blocked. */
+    private static final Duration ELAPSED_LIMIT = Duration.ofMinutes(12);
+
     /** The exit code reported for a timeout, as with the {@code timeout} command. */
     private static final int NO_RESPONSE = 124;
 
@@ -20,7 +24,7 @@ final class CliProcess {
     private CliProcess() {}
 
     /**
-     * The result of a run. A process is killed after two minutes.
+     * The result of a run. A process is killed after two minutes of CPU time.
      *
      * @param peakKilobytes the peak resident memory as reported by the kernel; 0 if the run was too short to sample
      */
@@ -63,9 +67,12 @@ final class CliProcess {
         long peak = 0;
         while (!process.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
             peak = Math.max(peak, peak(process.pid()));
-            if (System.nanoTime() - started > LIMIT.toNanos()) {
+            var elapsed = Duration.ofNanos(System.nanoTime() - started);
+            var cpuTime = process.info().totalCpuDuration().orElse(Duration.ZERO);
+            if (cpuTime.compareTo(CPU_LIMIT) > 0 || elapsed.compareTo(ELAPSED_LIMIT) > 0) {
                 process.destroyForcibly().waitFor();
-                return new Ended(NO_RESPONSE, LIMIT, peak, "timed out after " + LIMIT);
+                return new Ended(
+                        NO_RESPONSE, elapsed, peak, "timed out after " + elapsed + ", with a CPU time of " + cpuTime);
             }
         }
         return new Ended(

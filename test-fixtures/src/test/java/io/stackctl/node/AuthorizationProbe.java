@@ -16,13 +16,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls an RPC by name with an empty message, to find out whether the caller is authorized. */
 final class AuthorizationProbe {
-    /** An authorized call may stay silent for a long time, but a rejection arrives immediately. */
+    /** An authorized call may stay silent for a long time. */
     private static final Duration SILENCE = Duration.ofSeconds(5);
+
+    /** Applies where a rejection is expected, so that a late one is not mistaken for an authorized call's silence. */
+    private static final Duration REJECTION_TIMEOUT = Duration.ofMinutes(1);
 
     private AuthorizationProbe() {}
 
     /** Sends an empty message. An authorized caller gets a response or a validation error. */
-    static RpcAuthorizationTest.Response query(MethodDescriptor<?, ?> method, ManagedChannel channel) {
+    static RpcAuthorizationTest.Response query(
+            MethodDescriptor<?, ?> method, ManagedChannel channel, RpcAuthorizationTest.Response expected) {
+        var timeout = expected == RpcAuthorizationTest.Response.LET_IN ? SILENCE : REJECTION_TIMEOUT;
         var plain = MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(method.getType())
                 .setFullMethodName(method.getFullMethodName())
@@ -36,7 +41,7 @@ final class AuthorizationProbe {
         call.sendMessage(new byte[0]);
         call.halfClose();
         try {
-            return outcome.get(SILENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return outcome.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException waits) {
             return RpcAuthorizationTest.Response.LET_IN;
         } catch (InterruptedException | java.util.concurrent.ExecutionException e) {

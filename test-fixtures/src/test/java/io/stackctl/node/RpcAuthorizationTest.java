@@ -387,7 +387,7 @@ class RpcAuthorizationTest {
             var responses = service.descriptor().getMethods().stream()
                     .collect(Collectors.toMap(
                             MethodDescriptor::getFullMethodName,
-                            method -> AuthorizationProbe.query(method, channel(identity))));
+                            method -> AuthorizationProbe.query(method, channel(identity), expected)));
             assertThat(responses)
                     .as(identity + " at " + service)
                     .allSatisfy((method, response) ->

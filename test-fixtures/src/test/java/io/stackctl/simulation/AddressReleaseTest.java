@@ -11,12 +11,15 @@ import io.stackctl.spec.Subnet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Checks that removing a stack releases its addresses, even across leader changes. */
 @Tag("simulation")
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class AddressReleaseTest {
     private static final int ROUNDS = 200;
     private static final int REPLICAS = 4;

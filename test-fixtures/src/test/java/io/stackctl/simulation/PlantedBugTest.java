@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Validates the simulation by checking that it detects known bugs. */
 @Tag("simulation")
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class PlantedBugTest {
     private static final int SEEDS = 2_000;
 

@@ -7,14 +7,17 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The invariants about data find a reconciler or a planner that lacks one of the rules. */
 @Tag("simulation")
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class PlantedVolumeBugTest {
     private static final int SEEDS = 2_000;
 

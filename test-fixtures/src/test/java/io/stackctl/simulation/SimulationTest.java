@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Simulates thousands of clusters, each generated from a seed. {@code -Dsimulation.seeds=N} sets the number of seeds,
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("simulation")
 @Tag("seeded")
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class SimulationTest {
     private static final int SHOWN = 10;
 

@@ -9,11 +9,14 @@ import io.stackctl.plan.ImageCatalog;
 import io.stackctl.spec.StoredReference;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Runs the random operator's scripts with images that are pushed before each deploy and collected after each command. */
 @Tag("simulation")
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class StoredImagesTest {
     private static final int SEEDS = 40;
 

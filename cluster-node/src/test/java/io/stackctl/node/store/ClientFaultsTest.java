@@ -75,6 +75,11 @@ class ClientFaultsTest {
                 }
                 group.heal();
                 awaitOperations();
+                Await.until(
+                        "every client has written",
+                        RaftGroup.TIMEOUT,
+                        () -> clients.stream()
+                                .noneMatch(client -> client.written().isEmpty()));
             } finally {
                 over.set(true);
             }

@@ -21,7 +21,7 @@ class DeposedLeaderTest {
     @Test
     void aLeaderThatDoesNotKnowThatItWasDeposedRenewsNoLeases() throws Exception {
         try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
-            var leader = group.awaitLeader();
+            var leader = group.awaitStableLeader();
             try (var worker = new StaleLeaderSession(leader)) {
                 worker.beat(1);
                 Await.until(
@@ -29,6 +29,7 @@ class DeposedLeaderTest {
                         RaftGroup.TIMEOUT,
                         () -> worker.acknowledged().contains(1L));
 
+                group.restoreElectionTimeout();
                 group.isolate(leader);
                 Await.until(
                         "another manager is the leader",

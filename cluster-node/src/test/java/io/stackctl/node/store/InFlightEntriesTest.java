@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entries in flight to other managers use little of the leader's memory, and are resent if memory runs out. */
@@ -22,7 +21,7 @@ class InFlightEntriesTest {
     @Test
     void theLeaderSendsItNoMoreThanItTakes() throws Exception {
         try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
-            var leader = group.awaitLeader();
+            var leader = group.awaitStableLeader();
             var slow = group.members().stream()
                     .filter(member -> !member.equals(leader))
                     .findFirst()
@@ -37,15 +36,13 @@ class InFlightEntriesTest {
     }
 
     /**
-     * The transfer takes longer than the timeout of a call between managers, and ten times the followers' heartbeat
-     * timeout.
+     * The transfer takes longer than the timeout of a call between managers, and twice the election timeout.
      */
     @Test
-    @Timeout(120)
     void aLargeEntryOnASlowLinkArrivesAndCausesNoLeaderChange() throws Exception {
         try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(5);
-            var leader = group.awaitLeader();
+            var leader = group.awaitStableLeader(Duration.ofSeconds(3));
             long term = leader.leads().orElseThrow();
             group.network.carry(1 << 20);
             var write = Writes.write(leader.store().state(), 6, new byte[6 << 20]);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Managers become voters at inconvenient moments. */
 @Tag("store")
 class NewVotersTest {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = RaftGroup.TIMEOUT;
     private static final int CONFIGS = 25;
     private static final int CONFIG_BYTES = 4_000_000;
 
@@ -51,7 +51,7 @@ class NewVotersTest {
     void twoAtOnceBothBecomeVoters() throws Exception {
         try (var group = new RaftGroup(directory, 1, SnapshotRule.DEFAULT)) {
             group.write(10);
-            var leader = group.awaitLeader();
+            var leader = group.awaitStableLeader();
             var second = group.join(group.peer(1, 1));
             var third = group.join(group.peer(2, 1));
 
@@ -85,7 +85,7 @@ class NewVotersTest {
     void oneVotesOnlyOnceItHasCaughtUp() throws Exception {
         try (var group = new RaftGroup(directory, 1, SnapshotRule.DEFAULT)) {
             group.write(100);
-            var leader = group.awaitLeader();
+            var leader = group.awaitStableLeader();
             var newcomer = group.join(group.peer(1, 1));
             var diskIsBack = new CountDownLatch(1);
             newcomer.disk().pace(() -> {

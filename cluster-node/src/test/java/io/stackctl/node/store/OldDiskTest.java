@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A manager returns with an earlier copy of its disk. */
 @Tag("store")
 class OldDiskTest {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = RaftGroup.TIMEOUT;
 
     @TempDir
     private Path directory;
@@ -48,7 +48,7 @@ class OldDiskTest {
     void theFounderWithADiskFromTheTimeBeforeTheOthersGivesUpWhatItDecidedAlone() throws Exception {
         try (var group = new RaftGroup(directory, 1, SnapshotRule.DEFAULT)) {
             group.write(10);
-            var founder = group.awaitLeader();
+            var founder = group.awaitStableLeader();
             var copy = founder.disk().copied(directory.resolve("copy"));
             for (int number = 1; number <= 2; number++) {
                 var joined = group.join(group.peer(number, 1));

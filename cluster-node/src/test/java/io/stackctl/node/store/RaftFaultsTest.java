@@ -78,6 +78,7 @@ class RaftFaultsTest {
             group.heal();
             group.awaitLeader();
             awaitOperations();
+            Await.until("a write is acknowledged", RaftGroup.TIMEOUT, () -> !acknowledged.isEmpty());
             over.set(true);
             for (var client : clients) {
                 client.join();

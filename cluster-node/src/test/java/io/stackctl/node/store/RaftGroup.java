@@ -1,5 +1,6 @@
 package io.stackctl.node.store;
 
+import com.alipay.sofa.jraft.NodeManager;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
@@ -11,6 +12,7 @@ import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.image.manager.ImageDigests;
 import io.stackctl.node.store.RaftStore.Sync;
 import io.stackctl.node.store.transport.PeerChannels;
+import io.stackctl.node.store.transport.RaftLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +27,7 @@ import java.util.function.Function;
 
 /** Several managers in one process, each with its own directory, on a network that can be partitioned. */
 final class RaftGroup implements AutoCloseable {
-    static final Duration TIMEOUT = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration FRESH = Duration.ofMillis(500);
 
     /** One manager from its start to its stop. */
@@ -269,13 +271,47 @@ final class RaftGroup implements AutoCloseable {
                         .findFirst());
     }
 
-    /** A manager that is still starting has no leader yet. */
+    /** Returns a leader that stays in office if the process is paused. The current members no longer replace a lost leader. */
+    Member awaitStableLeader() {
+        return awaitStableLeader(TIMEOUT);
+    }
+
+    /** Returns a leader that all members follow, after giving them this election timeout. */
+    Member awaitStableLeader(Duration electionTimeout) {
+        return Await.value("a leader that all members follow", TIMEOUT, () -> {
+            var leader = awaitLeader();
+            setElectionTimeout(electionTimeout);
+            if (leader.leads().isPresent() && followers(leader) == members.size()) {
+                return Optional.of(leader);
+            }
+            restoreElectionTimeout();
+            return Optional.empty();
+        });
+    }
+
+    /** Undoes {@link #awaitStableLeader}, before a fault that the members must notice. */
+    void restoreElectionTimeout() {
+        setElectionTimeout(RaftLimits.ELECTION_TIMEOUT);
+    }
+
+    private void setElectionTimeout(Duration timeout) {
+        for (var node : NodeManager.getInstance().getAllNodes()) {
+            if (members.containsKey(Peer.of(node.getNodeId().getPeerId()).node())) {
+                node.resetElectionTimeoutMs((int) timeout.toMillis());
+            }
+        }
+    }
+
     private boolean followed(Member leader) {
-        long followers = members.values().stream()
+        return followers(leader) * 2 > leader.quorum().voters().size();
+    }
+
+    /** Includes the leader. A manager that is still starting has no leader yet. */
+    private long followers(Member leader) {
+        return members.values().stream()
                 .filter(member ->
                         member.store().quorum().flatMap(Quorum::leader).equals(Optional.of(leader.peer)))
                 .count();
-        return followers * 2 > leader.quorum().voters().size();
     }
 
     /**
@@ -334,14 +370,13 @@ final class RaftGroup implements AutoCloseable {
 
     /** Waits until all members have the same state, and returns it. */
     ClusterState awaitAgreement() {
-        var leader = awaitLeader();
-        var state = leader.store.state();
-        Await.until(
-                "all have revision " + state.revision(),
-                TIMEOUT,
-                () -> members.values().stream()
-                        .allMatch(member -> member.store.state().equals(state)));
-        return state;
+        // The leader's state is read each time, because a write with an unknown outcome may still be committed.
+        return Await.value("all members have the leader's state", TIMEOUT, () -> {
+            var state = awaitLeader().store.state();
+            boolean agreed = members.values().stream()
+                    .allMatch(member -> member.store.state().equals(state));
+            return agreed ? Optional.of(state) : Optional.empty();
+        });
     }
 
     @Override

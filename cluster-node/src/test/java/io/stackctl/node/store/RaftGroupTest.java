@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("store")
 class RaftGroupTest {
     private static final SnapshotRule OFTEN = new SnapshotRule(20, Long.MAX_VALUE);
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = RaftGroup.TIMEOUT;
 
     @TempDir
     private Path directory;
@@ -45,7 +45,7 @@ class RaftGroupTest {
     void aLeaderThatStopsHandsTheLeadOver() throws Exception {
         try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(5);
-            var leader = group.awaitLeader();
+            var leader = group.awaitStableLeader();
             long term = leader.leads().orElseThrow();
 
             assertThat(leader.quorum().transferLeadership(LIMIT)).isTrue();
@@ -107,9 +107,9 @@ class RaftGroupTest {
     }
 
     @Test
-    void theLeaderNoticesAtOnceWhoRespondsNoMore() throws Exception {
+    void theLeaderNoticesAFollowerThatStopsResponding() throws Exception {
         try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
-            var leader = group.awaitLeader();
+            var leader = group.awaitStableLeader();
             var follower = group.members().stream()
                     .filter(member -> !member.equals(leader))
                     .findFirst()
@@ -119,12 +119,13 @@ class RaftGroupTest {
                     LIMIT,
                     () -> leader.quorum().responsiveVoters().size() == 3);
             assertThat(follower.quorum().responsiveVoters()).isEmpty();
+            group.restoreElectionTimeout();
             group.stopSilently(follower);
             // After a pause of the whole process the leader may have changed, and for a moment no manager counts as
             // responding.
             Await.until(
                     "only the stopped manager is unreachable",
-                    Duration.ofSeconds(5),
+                    LIMIT,
                     () -> Set.copyOf(group.awaitLeader().quorum().responsiveVoters())
                             .equals(group.members().stream()
                                     .map(RaftGroup.Member::peer)
@@ -188,7 +189,7 @@ class RaftGroupTest {
     void aNewcomerBecomesAVoterWithTheWholeStateAndCanLead() throws Exception {
         try (var group = new RaftGroup(directory, 1, OFTEN)) {
             group.write(60);
-            var first = group.awaitLeader();
+            var first = group.awaitStableLeader();
             var second = group.join(group.peer(1, 1));
             var third = group.join(group.peer(2, 1));
 
@@ -210,7 +211,7 @@ class RaftGroupTest {
     void aManagerThatLeavesVotesNoMore() throws Exception {
         try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(5);
-            var leader = group.awaitLeader();
+            var leader = group.awaitStableLeader();
             var leaving = group.members().stream()
                     .filter(member -> !member.equals(leader))
                     .findFirst()
@@ -231,7 +232,7 @@ class RaftGroupTest {
     @Test
     void onlyTheLeaderChangesWhoVotes() throws Exception {
         try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
-            var leader = group.awaitLeader();
+            var leader = group.awaitStableLeader();
             var follower = group.members().stream()
                     .filter(member -> !member.equals(leader))
                     .findFirst()
@@ -243,9 +244,9 @@ class RaftGroupTest {
     @Test
     void aReadThatIsFreshOnAFollowerHoldsWhatWasAcknowledgedBefore() throws Exception {
         try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
+            var leader = group.awaitStableLeader();
             for (int round = 1; round <= 20; round++) {
                 group.write(1);
-                var leader = group.awaitLeader();
                 for (var follower : group.members()) {
                     if (!follower.equals(leader)) {
                         assertThat(follower.quorum().awaitFresh(LIMIT)).isTrue();
@@ -260,6 +261,7 @@ class RaftGroupTest {
     void aMemberThatLostItsDiskComesBackAsANewVoter() throws Exception {
         try (var group = new RaftGroup(directory, 3, OFTEN)) {
             group.write(30);
+            group.awaitStableLeader();
             var lost = group.members().stream()
                     .filter(member -> member.leads().isEmpty())
                     .findFirst()

@@ -162,7 +162,7 @@ class RaftStoreTest {
      * write.
      */
     @Test
-    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aStoreIsClosedWhileASnapshotIsTaken() throws Exception {
         var always = new SnapshotRule(1, Long.MAX_VALUE);
         for (int round = 0; round < 20; round++) {

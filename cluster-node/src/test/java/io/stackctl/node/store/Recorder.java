@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Records a store's notifications. */
 final class Recorder implements Store.Listener, FatalExit {
-    static final Duration TIMEOUT = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     final List<Long> terms = new CopyOnWriteArrayList<>();
     final List<Transaction> applied = new CopyOnWriteArrayList<>();

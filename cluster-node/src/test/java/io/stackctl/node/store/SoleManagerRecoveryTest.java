@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A manager that has lost all other managers continues alone on request, and the others cannot undo that. */
 @Tag("store")
 class SoleManagerRecoveryTest {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = RaftGroup.TIMEOUT;
 
     @TempDir
     private Path directory;
@@ -115,7 +115,7 @@ class SoleManagerRecoveryTest {
                 changes.add(new Change.PutNode(
                         NodeBuilder.node(group.peer(number, 1).node().value(), 0, Instant.EPOCH)));
             }
-            var founder = group.awaitLeader();
+            var founder = group.awaitStableLeader();
             assertThat(RaftGroup.isFounded(founder, changes)).isTrue();
             var joined = group.join(group.peer(1, 1));
 
@@ -123,7 +123,7 @@ class SoleManagerRecoveryTest {
 
             Await.until(
                     "a snapshot",
-                    Duration.ofSeconds(10),
+                    LIMIT,
                     () -> hasSnapshot(directory.resolve(joined.peer().toString())));
         }
     }

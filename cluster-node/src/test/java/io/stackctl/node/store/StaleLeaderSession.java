@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * manager's own log is in memory, but its quorum checks go to a real Raft group.
  */
 final class StaleLeaderSession implements AutoCloseable, StreamObserver<ManagerMessage> {
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = RaftGroup.TIMEOUT;
 
     private final List<Long> acknowledged = new CopyOnWriteArrayList<>();
     private final AtomicInteger signsOfLife = new AtomicInteger();

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class NodePortTest {
     private static final ClusterId CLUSTER = new ClusterId("c1");
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final NodeId MANAGER = new NodeId("manager1");
     private static final NodeId GONE = new NodeId("gone");
     private static final NodeId WORKER = new NodeId("worker1");

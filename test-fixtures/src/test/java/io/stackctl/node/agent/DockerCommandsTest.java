@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An operator runs Docker commands on the agent's containers and networks. */
 @Tag("e2e")
 class DockerCommandsTest {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String NETWORK = "manual";
     private static final String ADDRESS = "10.117.9.10";
 

@@ -58,7 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
 class WorkerOnEngineTest {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final NodeId NODE = new NodeId("node-1");
     private static final Owner OWNER = new Owner(new ClusterId("cluster-1"), NODE);
     private static final InstantSource CLOCK = InstantSource.system();

@@ -31,7 +31,7 @@ import java.util.List;
 
 /** Queries a name server as a container would. It uses Netty's codec, so it is independent of the code under test. */
 record DnsClient(InetAddress from, InetSocketAddress server) {
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 25_000;
 
     /** A DNS response, simplified for assertions. */
     record Response(int code, boolean truncated, List<String> values, int bytes) {

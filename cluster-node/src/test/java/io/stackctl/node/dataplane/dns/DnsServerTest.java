@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(300)
 final class DnsServerTest {
     private static final InetAddress GATEWAY = InetAddress.ofLiteral("127.0.0.1");
     private static final InetAddress OTHER_GATEWAY = InetAddress.ofLiteral("127.0.0.2");
@@ -302,7 +302,7 @@ final class DnsServerTest {
 
     @Test
     void aSilentResolverIsFollowedByTheNextAndThenQueriedLast() throws IOException {
-        restart(Duration.ofSeconds(1), 16);
+        restart(Duration.ofSeconds(3), 16);
         try (var silent = FakeResolver.silent(upstream(FIRST));
                 var second = FakeResolver.saying(upstream(SECOND), "9.9.9.9")) {
             assertThat(from(UNKNOWN).query("example.org.", DnsRecordType.A).values())

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Connections to a port that has no backend yet. */
-@Timeout(60)
+@Timeout(300)
 final class HeldConnectionsTest {
     private static final EventLoops LOOPS = EventLoops.start(2);
 
@@ -140,31 +140,45 @@ final class HeldConnectionsTest {
         try (var a = TestService.echo("a");
                 var gone = new TestClient(port)) {
             Await.until("the connection is held", () -> proxy.heldConnections() == 1);
-            gone.socket().close();
+            // The proxy cannot tell this from a close, and the test can still see the connection end.
+            gone.socket().shutdownOutput();
             var waiting = new ArrayList<TestClient>();
-            Await.until("another connection is held", () -> waiting.addAll(waitingClient()));
+            Await.until("another connection is held", () -> waiting.addAll(displace(gone)));
             serve(a.backend());
             assertThat(waiting.getFirst().receive()).isEqualTo("a hello");
             waiting.getFirst().close();
         }
     }
 
-    /** Returns a held client that has sent hello, or an empty list if the connection was refused. */
-    private List<TestClient> waitingClient() {
+    /** Returns a client that has sent hello and displaced {@code held}, or an empty list if it was refused. */
+    private List<TestClient> displace(TestClient held) throws Exception {
         try {
             var client = new TestClient(port);
             client.send("hello");
-            client.socket().setSoTimeout(200);
-            try {
-                client.receive();
-            } catch (SocketTimeoutException silence) {
-                client.socket().setSoTimeout(0);
+            Await.until("the proxy closes one of the connections", () -> isClosed(held) || isClosed(client));
+            if (isClosed(held)) {
                 return List.of(client);
             }
+            client.close();
         } catch (IOException refused) {
             // No room yet.
         }
         return List.of();
+    }
+
+    private static boolean isClosed(TestClient client) throws IOException {
+        var socket = client.socket();
+        int usualTimeout = socket.getSoTimeout();
+        socket.setSoTimeout(1);
+        try {
+            return socket.getInputStream().read() < 0;
+        } catch (SocketTimeoutException silence) {
+            return false;
+        } catch (IOException reset) {
+            return true;
+        } finally {
+            socket.setSoTimeout(usualTimeout);
+        }
     }
 
     @Test

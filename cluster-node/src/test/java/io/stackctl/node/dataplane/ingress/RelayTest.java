@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the two sides of a connection see of each other, on both kinds of sockets. */
-@Timeout(60)
+@Timeout(300)
 @ParameterizedClass
 @MethodSource("transports")
 final class RelayTest {

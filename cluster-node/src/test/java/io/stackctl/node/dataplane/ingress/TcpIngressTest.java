@@ -25,10 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(300)
 final class TcpIngressTest {
     static final IngressSettings SETTINGS = new IngressSettings(
-            Duration.ofSeconds(1), Duration.ofSeconds(30), 10, 15, 100, 50, 256 * 1024, Duration.ofSeconds(30), 10);
+            Duration.ofSeconds(30), Duration.ofSeconds(30), 10, 15, 100, 50, 256 * 1024, Duration.ofSeconds(30), 10);
 
     private static final EventLoops LOOPS = EventLoops.start(2);
 

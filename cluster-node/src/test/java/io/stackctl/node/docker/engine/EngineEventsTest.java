@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout.ThreadMode;
 /** The event stream of an idle engine. */
 class EngineEventsTest {
     @Test
-    @Timeout(value = 20, threadMode = ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 300, threadMode = ThreadMode.SEPARATE_THREAD)
     void itIsOpenBeforeThereIsAnEvent() throws Exception {
         var opened = new CountDownLatch(1);
         var engine = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

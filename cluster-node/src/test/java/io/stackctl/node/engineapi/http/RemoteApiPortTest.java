@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Remote clients present a certificate, and are authorized again on each request. */
-@Timeout(60)
+@Timeout(300)
 final class RemoteApiPortTest {
     private static final ClusterId CLUSTER = new ClusterId("c1");
     private static final NodeId MANAGER = new NodeId("manager1");

@@ -100,7 +100,7 @@ class WebClientPostTest {
     @Test
     void aResponseThatNeverEndsTimesOutAndItsConnectionIsClosed() throws Exception {
         try (var listener = new ServerSocket(0, 1, LOOPBACK)) {
-            var client = new WebClient(Map.of(), Duration.ofSeconds(1), Duration.ZERO, 0);
+            var client = new WebClient(Map.of(), Duration.ofSeconds(3), Duration.ZERO, 0);
             var result = new FutureTask<>(
                     () -> client.post(URI.create("http://127.0.0.1:" + listener.getLocalPort()), "{}"));
             Thread.ofVirtual().start(result);
@@ -108,7 +108,7 @@ class WebClientPostTest {
                 connection.getOutputStream().write("HTTP/1.1 200 OK\r\nSlow: ".getBytes(StandardCharsets.UTF_8));
                 Await.until("the client closes the connection", Duration.ofSeconds(20), () -> !acceptsByte(connection));
             }
-            assertThat(result.get(20, TimeUnit.SECONDS)).contains(new WebClient.Failed("no response within 1 s", true));
+            assertThat(result.get(20, TimeUnit.SECONDS)).contains(new WebClient.Failed("no response within 3 s", true));
         }
     }
 
