@@ -135,6 +135,9 @@ final class ArgumentCheck {
         String name = argument instanceof OptionSpec option ? option.longestName() : "";
         String label = argument.paramLabel();
         boolean given = !argument.originalStringValues().isEmpty();
+        ParseResult parsed = argument.command().commandLine().getParseResult();
+        // Without either option, "swarm client create" writes to the working directory.
+        boolean needsOutput = name.equals("--output") && !parsed.hasMatchedOption("--docker-certs");
         if (name.equals("--compose-file") && (given || partial)) {
             set(argument, composeFile.toString());
         } else if (label.equals("file|-")) {
@@ -142,7 +145,7 @@ final class ArgumentCheck {
             set(argument, inputFile.toString());
         } else if (given && label.equals("junit=FILE")) {
             set(argument, argument.<String>getValue().split("=", 2)[0] + "=" + unusedPath());
-        } else if (given && (label.equals("FILE") || label.equals("DIR"))) {
+        } else if ((given || needsOutput) && (label.equals("FILE") || label.equals("DIR"))) {
             boolean written = name.equals("--output") || label.equals("DIR");
             set(argument, written ? unusedPath() : inputFile.toString());
         }
