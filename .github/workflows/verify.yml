@@ -48,7 +48,7 @@ jobs:
         run: sh -xc "$COMMAND" 2>&1 | tee "$RUNNER_TEMP/verify.log"
       # ./verify succeeds when it skips a step. Only the corpus, which is outside the repository, may be missing here.
       - name: Check that no step was skipped
-        run: awk '/^[a-z][a-z0-9]* +skipped / && $1 != "corpus" { print; found = 1 } END { exit found }' "$RUNNER_TEMP/verify.log"
+        run: awk '/^[a-z][a-z0-9-]* +skipped / && $1 != "corpus" { print; found = 1 } END { exit found }' "$RUNNER_TEMP/verify.log"
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
