@@ -1,8 +1,10 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.reason.SyncState;
+
 /**
- * Whether a ready node applies DNS and load balancer updates in time. The value is stored as the node's status message,
- * which other versions read and compare, so the stored texts must not change. Use {@link #explain} for display.
+ * Whether a ready node applies DNS and load balancer updates in time. Versions before log format 9 read the value from
+ * the node's status message, so the stored texts must not change. Use {@link #explain} for display.
  */
 public enum Lag {
     NONE(""),
@@ -25,8 +27,15 @@ public enum Lag {
     }
 
     public static Lag of(Node node) {
-        var message = node.status().message();
-        return message.equals(BEHIND.message) ? BEHIND : message.equals(AWAITED.message) ? AWAITED : NONE;
+        return of(node.status().sync());
+    }
+
+    static Lag of(SyncState sync) {
+        return switch (sync) {
+            case IN_SYNC -> NONE;
+            case EXCLUDED -> BEHIND;
+            case AWAITED -> AWAITED;
+        };
     }
 
     /**

@@ -2,6 +2,8 @@ package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.NodeCopy;
 import io.stackctl.cluster.copy.NodeDescriptionCopy;
+import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Platform;
@@ -110,10 +112,22 @@ public record Node(
      * @param address where other nodes reach the node
      * @param backBy the time until which the managers wait for a daemon that announced a restart; empty once it has
      *     reconnected
+     * @param sync internal; use {@link Lag#of}
      */
-    public record NodeStatus(State state, String message, String address, Optional<Instant> backBy) {
+    @SuppressWarnings("exports")
+    public record NodeStatus(State state, String message, String address, Optional<Instant> backBy, SyncState sync) {
+        /** Creates a status whose sync state is the one that {@code message} stood for before log format 9. */
+        public NodeStatus(State state, String message, String address, Optional<Instant> backBy) {
+            this(state, message, address, backBy, LegacyText.syncState(message));
+        }
+
         public NodeStatus(State state, String message, String address) {
             this(state, message, address, Optional.empty());
+        }
+
+        /** The status of a connected node. */
+        public static NodeStatus ready(String address, SyncState sync) {
+            return new NodeStatus(State.READY, Lag.of(sync).message(), address, Optional.empty(), sync);
         }
     }
 
@@ -360,7 +374,7 @@ public record Node(
 
     /** Whether the node is out of sync and the cluster no longer waits for it. */
     public boolean behind() {
-        return Lag.of(this) == Lag.BEHIND;
+        return status.sync() == SyncState.EXCLUDED;
     }
 
     /** Whether the node's current tasks can stay on it. */

@@ -2,11 +2,11 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.reason.SyncState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,10 +71,9 @@ public final class NodeLag {
                 connected.stream().anyMatch(node -> !isLate(node) && node.availability() == Node.Availability.ACTIVE);
         var changes = new ArrayList<Change>();
         for (var node : connected) {
-            var lag = !isLate(node) ? Lag.NONE : othersInSync ? Lag.BEHIND : Lag.AWAITED;
-            if (lag != Lag.of(node) && changes.size() < limit) {
-                var status = new Node.NodeStatus(
-                        Node.State.READY, lag.message(), node.status().address());
+            SyncState sync = syncState(node, othersInSync);
+            if (sync != node.status().sync() && changes.size() < limit) {
+                var status = Node.NodeStatus.ready(node.status().address(), sync);
                 changes.add(new Change.PutNode(node.with(status, now)));
             }
         }
@@ -130,7 +129,7 @@ public final class NodeLag {
             } else if (appliedRevision.get().compareTo(state.revision()) >= 0) {
                 goals.remove(node.id());
             } else {
-                boolean missed = goal.map(Goal::missed).orElse(Lag.of(node) != Lag.NONE);
+                boolean missed = goal.map(Goal::missed).orElse(node.status().sync() != SyncState.IN_SYNC);
                 goals.put(node.id(), new Goal(state.revision(), syncTimeout(state), Optional.of(now), missed));
             }
         }
@@ -142,6 +141,13 @@ public final class NodeLag {
      */
     private static Duration syncTimeout(ClusterState state) {
         return Limits.ACKNOWLEDGE_WITHIN.multipliedBy(1 + state.nodes().size() / NODES_PER_TIMEOUT_STEP);
+    }
+
+    private SyncState syncState(Node node, boolean othersInSync) {
+        if (!isLate(node)) {
+            return SyncState.IN_SYNC;
+        }
+        return othersInSync ? SyncState.EXCLUDED : SyncState.AWAITED;
     }
 
     private boolean isLate(Node node) {

@@ -12,7 +12,7 @@ import java.util.Arrays;
  * supports.
  */
 public final class LogFormat {
-    private static final int CURRENT = 8;
+    private static final int CURRENT = 9;
 
     /**
      * The highest format that this version reads, which a node announces in its description. Upgrade tests set the
@@ -24,7 +24,7 @@ public final class LogFormat {
 
     /** {@code format} is the cluster's current format, which every manager can read. */
     static byte[] encode(Transaction transaction, int format) {
-        var message = TransactionCodec.toBytes(transaction);
+        var message = TransactionCodec.toMessage(transaction, format).toByteArray();
         return ByteBuffer.allocate(Short.BYTES + message.length)
                 .putShort((short) format)
                 .put(message)

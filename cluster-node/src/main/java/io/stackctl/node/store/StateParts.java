@@ -49,16 +49,19 @@ final class StateParts {
     /** Holds one part in memory at a time. */
     void write(DataOutputStream output, Snapshot snapshot) throws IOException {
         write(output, HEAD, head(snapshot));
-        long count = write(output, snapshot.state().asChanges().iterator());
+        long count = write(
+                output,
+                snapshot.state().asChanges().iterator(),
+                snapshot.state().settings().format());
         write(output, END, ByteBuffer.allocate(Long.BYTES).putLong(count).array());
     }
 
-    private long write(DataOutputStream output, Iterator<Change> changes) throws IOException {
+    private long write(DataOutputStream output, Iterator<Change> changes, int format) throws IOException {
         long count = 0;
         // Two concatenated encoded lists of changes decode as one combined list.
         var buffer = new ByteArrayOutputStream();
         while (changes.hasNext()) {
-            buffer.write(ChangeCodec.toBytes(List.of(changes.next())));
+            buffer.write(ChangeCodec.toBytes(List.of(changes.next()), format));
             count++;
             if (buffer.size() >= StoreLimits.SNAPSHOT_PART_BYTES || !changes.hasNext()) {
                 write(output, CHANGES, buffer.toByteArray());

@@ -16,8 +16,9 @@ import java.util.Optional;
  */
 sealed interface TransactionDryRun {
     /**
-     * The encoded entry, which decodes to an equal transaction and applies.
+     * The encoded entry, which decodes and applies.
      *
+     * @param transaction the decoded entry; the leader applies this, so that its state equals that of the followers
      * @param after the result of applying it to {@code before}
      */
     record Passed(Bytes entry, Transaction transaction, ClusterState before, ClusterState after)
@@ -29,7 +30,7 @@ sealed interface TransactionDryRun {
     static TransactionDryRun of(ClusterState state, Transaction transaction) {
         int format = format(state, transaction);
         var newerField = format < LogFormat.HIGHEST
-                ? FieldFormats.newerField(TransactionCodec.toMessage(transaction), format)
+                ? FieldFormats.newerField(TransactionCodec.toMessage(transaction, format), format)
                 : Optional.<String>empty();
         if (newerField.isPresent()) {
             return refused(
@@ -43,7 +44,7 @@ sealed interface TransactionDryRun {
                         + StoreLimits.MAX_TRANSACTION_BYTES);
             }
             var decoded = LogFormat.decode(entry);
-            if (!decoded.equals(transaction)) {
+            if (!decoded.equals(transaction) && !survivesNewestFormat(transaction)) {
                 return refused(
                         "the change differs after encoding and decoding; it may contain text that is not valid Unicode");
             }
@@ -72,6 +73,11 @@ sealed interface TransactionDryRun {
                 .findFirst()
                 .orElse(state.settings())
                 .format();
+    }
+
+    /** An earlier format holds reasons only as text, which may decode to less detail. Only that loss is acceptable. */
+    private static boolean survivesNewestFormat(Transaction transaction) throws DecodeException {
+        return TransactionCodec.fromBytes(TransactionCodec.toBytes(transaction)).equals(transaction);
     }
 
     private static TransactionDryRun refused(String reason) {

@@ -2,15 +2,20 @@ package io.stackctl.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Applied;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Lag;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.fixtures.RandomRecords;
 import io.stackctl.spec.Immutable;
+import io.stackctl.wire.DecodeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -78,5 +83,23 @@ class TransactionDryRunTest {
         assertThat(TransactionDryRun.of(
                         state, new Transaction(state.revision(), Instant.EPOCH, "found", List.of(), List.of(put))))
                 .isInstanceOf(TransactionDryRun.Passed.class);
+    }
+
+    @Test
+    void theLeaderAppliesATypedReasonOnlyIfTheFollowersCanReadIt() throws DecodeException {
+        assertThat(storedSyncState(8, Lag.AWAITED.message())).isEqualTo(SyncState.AWAITED);
+        assertThat(storedSyncState(8, "reworded")).isEqualTo(SyncState.IN_SYNC);
+        assertThat(storedSyncState(9, "reworded")).isEqualTo(SyncState.AWAITED);
+    }
+
+    private static SyncState storedSyncState(int format, String message) throws DecodeException {
+        var state = ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(format)));
+        var status = new Node.NodeStatus(Node.State.READY, message, "", Optional.empty(), SyncState.AWAITED);
+        var node = RandomRecords.full(new Random(1)).next(Node.class).with(status, Instant.EPOCH);
+        var passed = (TransactionDryRun.Passed) TransactionDryRun.of(
+                state,
+                new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(new Change.PutNode(node))));
+        assertThat(state.apply(LogFormat.decode(passed.entry().toArray()))).isEqualTo(new Applied.Ok(passed.after()));
+        return passed.after().nodes().get(node.id()).orElseThrow().status().sync();
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Finds and removes fields that were added in later Raft log formats, which the proto files mark with {@code (since)}.
@@ -74,30 +75,40 @@ public final class FieldFormats {
     }
 
     /** Returns the message without the fields that readers of {@code format} do not know. */
-    @SuppressWarnings("unchecked") // A message's builder builds a message of the same type.
     public static <M extends Message> M withoutNewerFields(M message, int format) {
-        return newerField(message, format).isEmpty()
-                ? message
-                : (M) strip(message.toBuilder(), format).build();
+        return strip(message, format, _ -> true);
     }
 
-    private static Message.Builder strip(Message.Builder builder, int format) {
-        for (var entry : builder.getAllFields().entrySet()) {
+    /**
+     * Returns the message without the typed reasons that {@code format} holds only as text. Other newer fields remain,
+     * because dropping them would lose data.
+     */
+    static <M extends Message> M withoutNewerReasons(M message, int format) {
+        return strip(message, format, field -> field.getOptions().getExtension(FieldFormatOptions.hasLegacyText));
+    }
+
+    @SuppressWarnings("unchecked") // A message's builder builds a message of the same type.
+    private static <M extends Message> M strip(M message, int format, Predicate<FieldDescriptor> removable) {
+        if (find(message, format, "").isEmpty()) {
+            return message;
+        }
+        Message.Builder builder = message.toBuilder();
+        for (var entry : message.getAllFields().entrySet()) {
             var field = entry.getKey();
-            if (since(field) > format) {
+            if (since(field) > format && removable.test(field)) {
                 builder.clearField(field);
             } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                     && newest(field.getMessageType()) > format) {
                 if (field.isRepeated()) {
                     builder.clearField(field);
                     children(field, entry.getValue())
-                            .forEach(child -> builder.addRepeatedField(field, withoutNewerFields(child, format)));
+                            .forEach(child -> builder.addRepeatedField(field, strip(child, format, removable)));
                 } else {
-                    builder.setField(field, withoutNewerFields((Message) entry.getValue(), format));
+                    builder.setField(field, strip((Message) entry.getValue(), format, removable));
                 }
             }
         }
-        return builder;
+        return (M) builder.build();
     }
 
     private static List<? extends Message> children(FieldDescriptor field, Object value) {

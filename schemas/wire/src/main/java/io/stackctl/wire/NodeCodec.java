@@ -7,6 +7,8 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.proto.AttachedContainerMessage;
 import io.stackctl.wire.proto.DataPathMessage;
@@ -20,6 +22,7 @@ import io.stackctl.wire.proto.NodeMessage;
 import io.stackctl.wire.proto.NodeRoleMessage;
 import io.stackctl.wire.proto.NodeStateMessage;
 import io.stackctl.wire.proto.NodeStatusMessage;
+import io.stackctl.wire.proto.SyncStateMessage;
 
 /** Converts nodes and their descriptions to and from messages. */
 public final class NodeCodec {
@@ -29,6 +32,8 @@ public final class NodeCodec {
             EnumTable.of(Node.Availability.class, NodeAvailabilityMessage.class, "NODE_AVAILABILITY_");
     private static final EnumTable<Node.State, NodeStateMessage> STATE =
             EnumTable.of(Node.State.class, NodeStateMessage.class, "NODE_STATE_");
+    private static final EnumTable<SyncState, SyncStateMessage> SYNC =
+            EnumTable.of(SyncState.class, SyncStateMessage.class, "SYNC_STATE_");
     static final EnumTable<NodeCondition.Kind, NodeConditionKindMessage> CONDITION =
             EnumTable.of(NodeCondition.Kind.class, NodeConditionKindMessage.class, "NODE_CONDITION_");
 
@@ -98,7 +103,8 @@ public final class NodeCodec {
         var message = NodeStatusMessage.newBuilder()
                 .setState(STATE.toMessage(status.state()))
                 .setMessage(status.message())
-                .setAddress(status.address());
+                .setAddress(status.address())
+                .setSync(SYNC.toMessage(status.sync()));
         status.backBy().ifPresent(when -> message.setBackBy(Scalars.toMessage(when)));
         return message;
     }
@@ -108,7 +114,8 @@ public final class NodeCodec {
                 STATE.fromMessage(message.getState()),
                 message.getMessage(),
                 message.getAddress(),
-                Decoding.when(message.hasBackBy(), message.getBackBy(), Scalars::fromMessage));
+                Decoding.when(message.hasBackBy(), message.getBackBy(), Scalars::fromMessage),
+                message.hasSync() ? SYNC.fromMessage(message.getSync()) : LegacyText.syncState(message.getMessage()));
     }
 
     public static NodeDescriptionMessage toMessage(Node.Description description) {

@@ -17,7 +17,7 @@ public final class ReaderFormat {
      * The newest format that this build knows. It duplicates {@link FieldFormats#newest}, because computing that value
      * would take longer than many CLI commands do in total.
      */
-    public static final int NEWEST = 8;
+    public static final int NEWEST = 9;
 
     private static final Metadata.Key<String> KEY =
             Metadata.Key.of("stackctl-reads-format", Metadata.ASCII_STRING_MARSHALLER);

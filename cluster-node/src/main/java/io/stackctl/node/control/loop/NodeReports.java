@@ -2,7 +2,6 @@ package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
@@ -21,7 +20,7 @@ final class NodeReports {
             ClusterState state, NodeId id, Node.Description description, String address, Instant now) {
         return state.nodes().get(id).stream()
                 .map(node -> node.with(mergeHello(node.description(), description), now)
-                        .with(new Node.NodeStatus(Node.State.READY, Lag.of(node).message(), address), now))
+                        .with(Node.NodeStatus.ready(address, node.status().sync()), now))
                 // A daemon that was downgraded to a version without conditions would never clear its stored conditions,
                 // so clear them here.
                 .map(node -> description.formats() < NodeCondition.FORMAT ? node.withConditions(List.of(), now) : node)
