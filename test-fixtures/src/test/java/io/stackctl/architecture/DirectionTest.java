@@ -2,16 +2,37 @@ package io.stackctl.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaPackage;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that dependencies point toward the specs and form no cycles. */
 class DirectionTest {
+    private static final String DAEMON = "io.stackctl.node";
+
+    /** The daemon's top-level packages, lowest layer first. A package may use only those in lower layers. */
+    private static final List<List<String>> DAEMON_LAYERS = List.of(
+            List.of("limits", "metrics"),
+            List.of("io"),
+            List.of("store", "trust"),
+            List.of("docker", "probe", "socket"),
+            List.of("dataplane"),
+            List.of("agent", "control"),
+            List.of("image", "volume"),
+            List.of("backup"),
+            List.of("wiring"),
+            List.of("member"),
+            List.of("engineapi", "supervision"));
+
     @Test
     void theReconcilerKnowsNoOtherModule() {
         forbid(Modules.RECONCILER, all(Modules.COMPOSE_MODEL, Modules.WIRE, Modules.CLUSTER_NODE, Modules.CLI));
@@ -52,6 +73,7 @@ class DirectionTest {
                         "io.stackctl.node.image..",
                         "io.stackctl.node.volume..",
                         "io.stackctl.node.backup..",
+                        "io.stackctl.node.wiring..",
                         "io.stackctl.node.member..",
                         "io.stackctl.node.io..",
                         "io.stackctl.node.store..",
@@ -87,6 +109,35 @@ class DirectionTest {
                 .whereLayer("cluster")
                 .mayOnlyBeAccessedByLayers("schedule", "views and plans", "reconcile")
                 .check(Modules.CLASSES);
+    }
+
+    @Test
+    void theDaemonIsLayered() {
+        var allowed = new ArrayList<String>();
+        for (List<String> layer : DAEMON_LAYERS) {
+            List<String> packages =
+                    layer.stream().map(name -> DAEMON + "." + name + "..").toList();
+            for (String own : packages) {
+                noClasses()
+                        .that()
+                        .resideInAPackage(own)
+                        .should()
+                        .dependOnClassesThat(resideInAnyPackage(Modules.CLUSTER_NODE)
+                                .and(resideOutsideOfPackages(own))
+                                .and(resideOutsideOfPackages(allowed.toArray(String[]::new))))
+                        .because("a package of the daemon uses only lower layers")
+                        .check(Modules.CLASSES);
+            }
+            allowed.addAll(packages);
+        }
+    }
+
+    @Test
+    void everyPackageOfTheDaemonHasALayer() {
+        assertThat(Modules.CLASSES.getPackage(DAEMON).getSubpackages())
+                .map(JavaPackage::getRelativeName)
+                .containsExactlyInAnyOrderElementsOf(
+                        DAEMON_LAYERS.stream().flatMap(List::stream).toList());
     }
 
     @Test

@@ -6,7 +6,7 @@ import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.FreePorts;
-import io.stackctl.node.member.host.Host;
+import io.stackctl.node.io.Host;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

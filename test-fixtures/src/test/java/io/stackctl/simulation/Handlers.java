@@ -5,12 +5,12 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Service;
+import io.stackctl.node.control.api.DiscoveredVolumes;
 import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
-import io.stackctl.node.volume.manager.VolumeDiscovery;
 import io.stackctl.plan.Planned;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeAdoption;
@@ -117,7 +117,7 @@ final class Handlers {
     }
 
     /** The nodes report only the volumes that a test has created outside the cluster. */
-    private VolumeDiscovery.Findings findings(List<ServiceSpec> services) {
+    private DiscoveredVolumes findings(List<ServiceSpec> services) {
         var found = new TreeMap<NodeId, SortedMap<String, VolumeAdoption.EngineVolumeState>>();
         world.agents.forEach((node, agent) -> {
             if (agent.up()) {
@@ -125,7 +125,7 @@ final class Handlers {
             }
         });
         boolean any = world.agents.values().stream().anyMatch(agent -> !agent.volumes.foreign.isEmpty());
-        return new VolumeDiscovery.Findings(any ? services : List.of(), new VolumeAdoption.NodeVolumeReports(found));
+        return new DiscoveredVolumes(any ? services : List.of(), new VolumeAdoption.NodeVolumeReports(found));
     }
 
     ServiceRequests.Create create(ServiceSpec spec, boolean withCredentials) {

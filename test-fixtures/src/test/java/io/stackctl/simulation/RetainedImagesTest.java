@@ -3,7 +3,7 @@ package io.stackctl.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.SpecBuilder;
-import io.stackctl.node.image.engine.ImageUsers;
+import io.stackctl.node.docker.image.ImageUsers;
 import io.stackctl.node.image.manager.RetainedImages;
 import java.time.Duration;
 import java.util.List;

@@ -13,20 +13,16 @@ import io.stackctl.node.agent.probe.HostProber;
 import io.stackctl.node.agent.probe.PendingProbeResults;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.thread.WakeSignal;
+import io.stackctl.node.dataplane.DataPlane;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.image.agent.DownloadedFiles;
-import io.stackctl.node.image.agent.ImageCleanup;
-import io.stackctl.node.image.agent.LoadedImages;
-import io.stackctl.node.image.store.BlobStore;
 import io.stackctl.node.io.DiskUsage;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.metrics.DurationHistogram;
 import io.stackctl.node.probe.ProbeLimits;
-import io.stackctl.node.volume.agent.DirectTransfers;
-import io.stackctl.node.volume.agent.VolumeCommands;
+import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.view.Transit;
 import io.stackctl.wire.retry.Backoff;
 import java.io.IOException;
@@ -55,9 +51,7 @@ public final class Agent implements AutoCloseable {
     private final ClientRequests clients;
     private final ConnectivityProber prober;
     private final HostProber hostProber;
-    private final Optional<LoadedImages> images;
-    private final Optional<DownloadedFiles> files;
-    private final Optional<ImageCleanup> cleanup;
+    private final AgentFeatures.ImageJobs images;
     private final DesiredStateApplier applier;
     private final ConditionMonitor conditions;
     private final ClockCheck clock;
@@ -98,8 +92,9 @@ public final class Agent implements AutoCloseable {
             Reporter reporter,
             ContainerRuntime runtime,
             DataPlane plane,
-            LocalState disk) {
-        this(settings, link, worker, reporter, runtime, plane, Optional::empty, disk);
+            LocalState disk,
+            AgentFeatures.Factory featureFactory) {
+        this(settings, link, worker, reporter, runtime, plane, Optional::empty, disk, featureFactory);
     }
 
     /**
@@ -115,38 +110,34 @@ public final class Agent implements AutoCloseable {
             ContainerRuntime runtime,
             DataPlane plane,
             Supplier<Optional<DataPath>> path,
-            LocalState disk) {
+            LocalState disk,
+            AgentFeatures.Factory featureFactory) {
         this.settings = settings;
         this.link = link;
         this.worker = worker;
         this.reporter = reporter;
         this.disk = disk;
         this.describer = new NodeDescriber(runtime, plane, path, settings.maxLogFormat());
-        this.clients = new ClientRequests(
-                new TaskLogs(settings.owner().node(), link, worker, runtime),
-                new TaskCommands(link, worker, runtime, worker.processes()),
-                new VolumeCommands(link, runtime, worker.volumes(), worker.processes()));
-        this.prober = new ConnectivityProber(settings.owner().node(), ProbeLimits.PORT, plane::respondsEncrypted);
-        this.hostProber = new HostProber(plane::portOwner, plane::firewallFaults);
-        this.images = link.channel()
-                .flatMap(manager -> runtime.images()
-                        .map(engine -> new LoadedImages(settings.owner().node(), manager, engine)));
-        images.ifPresent(worker.images()::setImageLoader);
         var layers = BlobStore.in(disk.sibling("project-files"));
-        this.files = link.channel()
-                .map(manager -> new DownloadedFiles(settings.owner().node(), manager, layers));
-        files.ifPresent(worker.images()::setFileLoader);
         worker.contents().storeLayersIn(layers);
         worker.images().users().persistTo(disk.sibling("image-users"));
         worker.images().pulled().persistTo(disk.sibling("pulled-images"));
-        this.cleanup = link.channel()
-                .flatMap(manager -> runtime.images()
-                        .map(engine -> new ImageCleanup(
-                                runtime,
-                                engine,
-                                worker.images().pulled(),
-                                ImageCleanup.UsedImages.from(manager),
-                                () -> needsSpace(runtime))));
+        AgentFeatures features = featureFactory.create(new AgentFeatures.Context(
+                settings.owner().node(),
+                link,
+                runtime,
+                worker.images(),
+                layers,
+                worker.volumes(),
+                worker.processes(),
+                () -> needsSpace(runtime)));
+        this.clients = new ClientRequests(
+                new TaskLogs(settings.owner().node(), link, worker, runtime),
+                new TaskCommands(link, worker, runtime, worker.processes()),
+                features.volumes());
+        this.prober = new ConnectivityProber(settings.owner().node(), ProbeLimits.PORT, plane::respondsEncrypted);
+        this.hostProber = new HostProber(plane::portOwner, plane::firewallFaults, features.resticVersion());
+        this.images = features.images();
         this.applier = new DesiredStateApplier(worker, reporter, plane, disk, this::revisionApplied);
         this.conditions = new ConditionMonitor(worker.leases()::now, () -> current.ifPresent(AgentSession::wakeSender));
         this.clock = new ClockCheck(InstantSource.system(), worker.leases()::now);
@@ -172,8 +163,7 @@ public final class Agent implements AutoCloseable {
         });
         worker.start();
         applier.start();
-        images.ifPresent(LoadedImages::start);
-        cleanup.ifPresent(ImageCleanup::start);
+        images.start();
         conditions.start();
         clients.volumes().cleanUp();
         describeThread.start();
@@ -183,11 +173,6 @@ public final class Agent implements AutoCloseable {
     /** Sets the callback to run when a manager reports that this node was removed from the cluster. */
     public void onRemoved(Runnable callback) {
         onRemoved = callback;
-    }
-
-    /** Lets the node exchange volume data with other nodes without the leader. */
-    public void transferVolumesWith(DirectTransfers transfers) {
-        clients.volumes().setDirectTransfers(transfers);
     }
 
     /** The checks whose results the agent reports. Add checks before {@link #start}. */
@@ -360,8 +345,6 @@ public final class Agent implements AutoCloseable {
         applier.close();
         prober.close();
         clients.close();
-        images.ifPresent(LoadedImages::close);
-        files.ifPresent(DownloadedFiles::close);
-        cleanup.ifPresent(ImageCleanup::close);
+        images.close();
     }
 }

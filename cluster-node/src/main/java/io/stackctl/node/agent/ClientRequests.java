@@ -1,10 +1,9 @@
 package io.stackctl.node.agent;
 
-import io.stackctl.node.volume.agent.VolumeCommands;
 import io.stackctl.wire.proto.ManagerMessage;
 
 /** Dispatches the log, exec and volume requests that managers forward to this node for their clients. */
-record ClientRequests(TaskLogs logs, TaskCommands commands, VolumeCommands volumes) {
+record ClientRequests(TaskLogs logs, TaskCommands commands, AgentFeatures.VolumeRequests volumes) {
     /** Starts or cancels a request without blocking. Ignores other messages. */
     void dispatch(ManagerMessage message) {
         if (message.hasLogs()) {

@@ -6,6 +6,7 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.agent.thread.WakeSignal;
+import io.stackctl.node.dataplane.DataPlane;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;

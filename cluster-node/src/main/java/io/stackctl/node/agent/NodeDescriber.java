@@ -5,6 +5,7 @@ import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
+import io.stackctl.node.dataplane.DataPlane;
 import io.stackctl.node.dataplane.routes.HostRoutes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;

@@ -4,7 +4,7 @@ import io.stackctl.node.agent.task.EngineWatch;
 import io.stackctl.node.agent.task.StaleImageCheck;
 import io.stackctl.node.agent.task.TaskContainer;
 import io.stackctl.node.agent.task.TaskRunner;
-import io.stackctl.node.image.engine.Images;
+import io.stackctl.node.docker.image.Images;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

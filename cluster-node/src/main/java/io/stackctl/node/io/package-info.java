@@ -1,4 +1,4 @@
-/** Socket and RPC support shared by several parts of the daemon. */
+/** Socket, RPC, process and host utilities shared by several parts of the daemon. */
 @NullMarked
 package io.stackctl.node.io;
 

@@ -17,7 +17,8 @@ import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.agent.task.ClusterSockets;
 import io.stackctl.node.agent.task.Reporter;
-import io.stackctl.node.control.ControlPlane;
+import io.stackctl.node.agent.volume.UsedVolumes;
+import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.dataplane.ClientPathFile;
 import io.stackctl.node.dataplane.HostNetworkChecks;
@@ -32,7 +33,6 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.docker.mount.TmpfsMount;
-import io.stackctl.node.image.manager.ImageDigests;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.member.host.EngineStatus;
@@ -61,7 +61,8 @@ import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.node.volume.agent.DirectTransfers;
 import io.stackctl.node.volume.agent.VolumeReceiver;
-import io.stackctl.node.volume.files.UsedVolumes;
+import io.stackctl.node.wiring.AgentWiring;
+import io.stackctl.node.wiring.ControlPlane;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.NodePicture;
@@ -189,6 +190,7 @@ public final class Membership implements AutoCloseable {
                 identity.node(),
                 managers,
                 () -> firewall.isAvailable() ? tunnels.hasRemoteHosts() : Optional.of(false));
+        var transfers = new DirectTransfers(new VolumeReceiver(), certificate::dialer);
         this.agent = new Agent(
                 new Agent.Settings(
                         owner,
@@ -201,7 +203,8 @@ public final class Membership implements AutoCloseable {
                 runtime,
                 network,
                 network::dataPath,
-                new LocalState(DataFiles.desiredState(config.dataDirectory())));
+                new LocalState(DataFiles.desiredState(config.dataDirectory())),
+                new AgentWiring(transfers));
         var _ = retries.scheduleWithFixedDelay(
                 tunnels::restore,
                 PollIntervals.TUNNELS.toMillis(),
@@ -234,9 +237,7 @@ public final class Membership implements AutoCloseable {
                 agent::reportCertified);
         var renewal = new RenewalCall(identity.node(), control, managers);
         this.endpoint = new NodeEndpoint(identity, loops, certificates, certificate, control, renewal, listener);
-        var volumes = new DirectTransfers(new VolumeReceiver(), certificate::dialer);
-        agent.transferVolumesWith(volumes);
-        endpoint.serveToNodes(volumes.receiver());
+        endpoint.serveToNodes(transfers.receiver());
     }
 
     private void watchHostNetwork() {

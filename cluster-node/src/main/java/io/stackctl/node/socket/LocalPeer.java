@@ -2,7 +2,7 @@ package io.stackctl.node.socket;
 
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
-import io.stackctl.node.member.host.Host;
+import io.stackctl.node.io.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

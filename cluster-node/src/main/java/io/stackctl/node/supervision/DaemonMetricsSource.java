@@ -1,12 +1,12 @@
 package io.stackctl.node.supervision;
 
-import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.member.CurrentMembership;
 import io.stackctl.node.member.Membership;
 import io.stackctl.node.metrics.ManagerMetricsSnapshot;
 import io.stackctl.node.metrics.MetricsSource;
 import io.stackctl.node.metrics.NodeMetricsSnapshot;
+import io.stackctl.node.wiring.ControlPlane;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,8 @@ package io.stackctl.node.agent;
 import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.docker.Owner;
+import io.stackctl.node.volume.agent.DirectTransfers;
+import io.stackctl.node.wiring.AgentWiring;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -20,7 +22,8 @@ public final class AgentFixture implements AutoCloseable {
                 bench.reporter,
                 bench.engine,
                 _ -> {},
-                new LocalState(directory.resolve("agent/picture")));
+                new LocalState(directory.resolve("agent/picture")),
+                new AgentWiring(DirectTransfers.none()));
         agent.start();
     }
 

@@ -13,6 +13,8 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.NodeStateBuilder;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
+import io.stackctl.node.volume.agent.DirectTransfers;
+import io.stackctl.node.wiring.AgentWiring;
 import io.stackctl.spec.FileReference;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.AssignedFile.Kind;
@@ -70,7 +72,8 @@ class AgentTest {
                 bench.reporter,
                 bench.engine,
                 this::serve,
-                new LocalState(directory.resolve("agent/picture")));
+                new LocalState(directory.resolve("agent/picture")),
+                new AgentWiring(DirectTransfers.none()));
     }
 
     private void serve(NodePicture nodeState) throws IOException {

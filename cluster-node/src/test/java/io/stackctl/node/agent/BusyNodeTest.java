@@ -11,6 +11,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.NodeStateBuilder;
 import io.stackctl.fixtures.node.FakeRuntime.Verb;
+import io.stackctl.node.dataplane.DataPlane;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,6 +7,8 @@ import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeCondition.Kind;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.store.LogFormat;
+import io.stackctl.node.volume.agent.DirectTransfers;
+import io.stackctl.node.wiring.AgentWiring;
 import io.stackctl.wire.ConditionReport;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.AgentMessage;
@@ -37,7 +39,8 @@ class ConditionReportTest {
                 bench.reporter,
                 bench.engine,
                 _ -> {},
-                new LocalState(directory.resolve("agent/assignment")));
+                new LocalState(directory.resolve("agent/assignment")),
+                new AgentWiring(DirectTransfers.none()));
         var often = Duration.ofMillis(1);
         agent.conditions().watch(Kind.DNS, often, () -> dns);
         agent.conditions().watch(Kind.ROUTES, often, () -> {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.fixtures.AssignmentBuilder;
-import io.stackctl.node.image.engine.ImageUsers;
+import io.stackctl.node.docker.image.ImageUsers;
 import io.stackctl.spec.DeployScope;
 import java.nio.file.Path;
 import java.util.List;

@@ -10,6 +10,8 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.NodeStateBuilder;
 import io.stackctl.fixtures.node.FakeRuntime.Verb;
 import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.volume.agent.DirectTransfers;
+import io.stackctl.node.wiring.AgentWiring;
 import io.stackctl.wire.proto.AgentMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +46,8 @@ class LeaseTest {
                 bench.reporter,
                 bench.engine,
                 _ -> {},
-                new LocalState(directory.resolve("agent/picture")));
+                new LocalState(directory.resolve("agent/picture")),
+                new AgentWiring(DirectTransfers.none()));
     }
 
     @AfterEach

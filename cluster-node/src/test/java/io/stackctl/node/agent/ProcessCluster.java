@@ -15,13 +15,15 @@ import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.fixtures.node.MemoryStore;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.control.ContainedBugs;
-import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.leader.Peers;
+import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.InitializeCluster;
-import io.stackctl.node.image.manager.ImageDigests;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Caller;
+import io.stackctl.node.volume.agent.DirectTransfers;
+import io.stackctl.node.wiring.AgentWiring;
+import io.stackctl.node.wiring.ControlPlane;
 import io.stackctl.spec.Subnet;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -124,7 +126,8 @@ public final class ProcessCluster implements AutoCloseable {
                 bench.reporter,
                 bench.engine,
                 _ -> {},
-                new LocalState(directory.resolve("agent/picture-" + ++agents)));
+                new LocalState(directory.resolve("agent/picture-" + ++agents)),
+                new AgentWiring(DirectTransfers.none()));
         started.start();
         return started;
     }

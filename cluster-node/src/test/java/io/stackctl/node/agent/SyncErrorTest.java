@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.FakeRuntime.Verb;
+import io.stackctl.node.dataplane.DataPlane;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.store.LogFormat;
+import io.stackctl.node.volume.agent.DirectTransfers;
+import io.stackctl.node.wiring.AgentWiring;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.MembershipUpdate;
@@ -41,7 +44,8 @@ class SyncErrorTest {
                 bench.reporter,
                 bench.engine,
                 plane,
-                disk);
+                disk,
+                new AgentWiring(DirectTransfers.none()));
         agent.start();
         Await.until(
                 "the session is open", LIMIT, () -> manager.received.stream().anyMatch(AgentMessage::hasHello));

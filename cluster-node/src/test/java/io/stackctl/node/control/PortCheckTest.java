@@ -10,7 +10,7 @@ import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.agent.probe.HostProber;
 import io.stackctl.node.control.probe.HostSurvey;
 import io.stackctl.node.control.probe.PortCheck;
-import io.stackctl.node.probe.FirewallFaults;
+import io.stackctl.node.dataplane.rules.FirewallFaults;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.SpecCodec;
@@ -121,7 +121,8 @@ final class PortCheckTest {
         boolean taken = queries.incrementAndGet() <= takenFor;
         var prober = new HostProber(
                 port -> port.published().filter(_ -> taken).map(number -> "nginx has " + number),
-                _ -> FirewallFaults.NONE);
+                _ -> FirewallFaults.NONE,
+                Optional::empty);
         survey.accept(prober.probe(query), node);
         return true;
     }

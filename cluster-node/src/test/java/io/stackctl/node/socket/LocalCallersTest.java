@@ -8,7 +8,7 @@ import io.grpc.ServerTransportFilter;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
-import io.stackctl.node.member.host.Host;
+import io.stackctl.node.io.Host;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusReply;

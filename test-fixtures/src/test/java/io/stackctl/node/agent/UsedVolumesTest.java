@@ -3,7 +3,7 @@ package io.stackctl.node.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.FakeVolumes;
-import io.stackctl.node.volume.files.UsedVolumes;
+import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.volume.VolumeCondition;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.stackctl.node.agent.probe;
 
-import io.stackctl.node.backup.restic.Restic;
-import io.stackctl.node.probe.FirewallFaults;
+import io.stackctl.node.dataplane.rules.FirewallFaults;
 import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.wire.DecodeException;
@@ -13,11 +12,13 @@ import io.stackctl.wire.proto.PortSpecMessage;
 import io.stackctl.wire.proto.TakenPortMessage;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Reports port conflicts, missing paths and firewall problems on this host to the managers. */
 public final class HostProber {
     private final Function<PortSpec, Optional<String>> portOwners;
     private final Function<Optional<Integer>, FirewallFaults> firewall;
+    private final Supplier<Optional<String>> resticVersion;
     private final MissingPaths paths = new MissingPaths();
 
     /**
@@ -25,9 +26,12 @@ public final class HostProber {
      * @param firewall checks the firewall, given the tunnel port
      */
     public HostProber(
-            Function<PortSpec, Optional<String>> portOwners, Function<Optional<Integer>, FirewallFaults> firewall) {
+            Function<PortSpec, Optional<String>> portOwners,
+            Function<Optional<Integer>, FirewallFaults> firewall,
+            Supplier<Optional<String>> resticVersion) {
         this.portOwners = portOwners;
         this.firewall = firewall;
+        this.resticVersion = resticVersion;
     }
 
     public HostReport probe(HostQuery query) {
@@ -48,7 +52,7 @@ public final class HostProber {
                     .setAcceptRule(FirewallFaults.ACCEPT_RULE);
             faults.closeWaitTimeout().ifPresent(time -> message.setCloseWaitSeconds(time.toSeconds()));
             faults.conntrackError().ifPresent(message::setConnectionsRefused);
-            report.setFirewall(message).setResticVersion(Restic.version().orElse(""));
+            report.setFirewall(message).setResticVersion(resticVersion.get().orElse(""));
         }
         return report.build();
     }

@@ -1,12 +1,12 @@
 package io.stackctl.node.agent.task;
 
+import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.LocalImage;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.volume.files.VolumeDirectory;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;

@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Bytes;
-import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.InvalidArchive;

@@ -1,6 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.node.dataplane.tunnel.NetworkJoiner;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;

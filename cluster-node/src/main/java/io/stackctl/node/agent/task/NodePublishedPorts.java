@@ -2,6 +2,7 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.dataplane.PortProbe;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.view.Frontend;
 import io.stackctl.view.NodePicture;

@@ -6,7 +6,7 @@ import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
-import io.stackctl.node.image.engine.Images;
+import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.FairLimit;
 import io.stackctl.spec.Command;

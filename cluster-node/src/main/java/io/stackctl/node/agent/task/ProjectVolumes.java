@@ -1,15 +1,15 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.agent.volume.CopyImport;
+import io.stackctl.node.agent.volume.PinnedFile;
+import io.stackctl.node.agent.volume.ProjectSync;
+import io.stackctl.node.agent.volume.VolumeDirectory;
+import io.stackctl.node.agent.volume.VolumeWriter;
 import io.stackctl.node.docker.ApiVersion;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
-import io.stackctl.node.volume.files.CopyImport;
-import io.stackctl.node.volume.files.PinnedFile;
-import io.stackctl.node.volume.files.ProjectSync;
-import io.stackctl.node.volume.files.VolumeDirectory;
-import io.stackctl.node.volume.files.VolumeWriter;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.InvalidArchive;

@@ -3,7 +3,7 @@ package io.stackctl.node.agent.task;
 import io.stackctl.cluster.Phase;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.image.engine.Images;
+import io.stackctl.node.docker.image.Images;
 import io.stackctl.view.TaskAssignment;
 
 /**

@@ -2,14 +2,14 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.process.Processes;
+import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.mount.SecretFiles;
-import io.stackctl.node.image.engine.Images;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.FairLimit;
 import io.stackctl.node.limits.Limits;
-import io.stackctl.node.volume.files.UsedVolumes;
 import io.stackctl.wire.retry.Backoff;
 import java.nio.file.Path;
 import java.time.Duration;

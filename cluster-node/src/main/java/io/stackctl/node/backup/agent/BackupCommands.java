@@ -4,11 +4,12 @@ import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.node.agent.link.ManagerLink.CommandStream;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.process.Processes;
+import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.volume.agent.VolumeBackups;
 import io.stackctl.node.volume.files.SupervisedWork;
-import io.stackctl.node.volume.files.UsedVolumes;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.DumpBackup;
 import io.stackctl.wire.proto.ExecInput;
@@ -26,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the backup commands that a manager sends to this node. A command is aborted when its stream closes. */
-public final class BackupCommands {
+public final class BackupCommands implements VolumeBackups {
     private static final Logger LOG = LoggerFactory.getLogger(BackupCommands.class);
 
     private final ContainerRuntime runtime;
@@ -41,6 +42,7 @@ public final class BackupCommands {
     }
 
     /** Deletes the temporary data of a daemon that was killed. If that fails, the next command does it. */
+    @Override
     public void cleanUp() {
         try {
             Scratch.deleteLeftovers(engine());
@@ -49,14 +51,17 @@ public final class BackupCommands {
         }
     }
 
+    @Override
     public void backup(VolumeBackup command, CommandStream stream) throws IOException, InterruptedException {
         runAndSendResult(stream, new FileBackup(runtime, engine(), usedVolumes, pauseLock, command)::run);
     }
 
+    @Override
     public void dump(DumpBackup command, CommandStream stream) throws IOException, InterruptedException {
         runAndSendResult(stream, new Dump(runtime, engine(), processes, pauseLock, command)::run);
     }
 
+    @Override
     public void restore(VolumeRestore command, CommandStream stream)
             throws IOException, RuntimeFailure, InterruptedException {
         try (var scratch = Scratch.create(engine())) {

@@ -1,14 +1,14 @@
 package io.stackctl.node.backup.agent;
 
 import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.node.agent.volume.UsedVolumes;
+import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.files.TreeDigest;
-import io.stackctl.node.volume.files.UsedVolumes;
-import io.stackctl.node.volume.files.VolumeDirectory;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.VolumeBackup;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.stackctl.node.backup.agent;
 
-import io.stackctl.node.volume.files.ChildProcess;
-import io.stackctl.node.volume.files.FileSystemCalls;
+import io.stackctl.node.agent.volume.FileSystemCalls;
+import io.stackctl.node.io.ChildProcess;
 import io.stackctl.spec.backup.BackupPolicy;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package io.stackctl.node.backup.agent;
 
+import io.stackctl.node.agent.volume.FileSystemCalls;
+import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.io.DiskUsage;
-import io.stackctl.node.volume.files.ChildProcess;
-import io.stackctl.node.volume.files.FileSystemCalls;
 import io.stackctl.node.volume.files.SupervisedWork;
-import io.stackctl.node.volume.files.VolumeDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.stackctl.node.backup.agent;
 
+import io.stackctl.node.agent.volume.FileSystemCalls;
+import io.stackctl.node.agent.volume.UsedVolumes;
+import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.volume.files.FileSystemCalls;
 import io.stackctl.node.volume.files.TreeDigest;
-import io.stackctl.node.volume.files.UsedVolumes;
-import io.stackctl.node.volume.files.VolumeDirectory;
 import io.stackctl.spec.Namespace;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.VolumeRestore;

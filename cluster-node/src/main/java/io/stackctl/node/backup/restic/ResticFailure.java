@@ -1,6 +1,6 @@
 package io.stackctl.node.backup.restic;
 
-import io.stackctl.node.volume.files.ChildProcess;
+import io.stackctl.node.io.ChildProcess;
 import io.stackctl.wire.proto.ResticAccess;
 import java.io.IOException;
 import java.util.regex.Pattern;

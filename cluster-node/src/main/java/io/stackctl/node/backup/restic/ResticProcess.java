@@ -1,6 +1,6 @@
 package io.stackctl.node.backup.restic;
 
-import io.stackctl.node.volume.files.ChildProcess;
+import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.ResticAccess;

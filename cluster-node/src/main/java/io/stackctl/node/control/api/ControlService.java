@@ -14,14 +14,13 @@ import io.stackctl.node.control.logs.TaskLogs;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.probe.PortCheck;
+import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.manager.ImageDigests;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.trust.Principal;
-import io.stackctl.node.volume.manager.VolumeDiscovery;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.wire.proto.AwaitRevisionReply;
 import io.stackctl.wire.proto.AwaitRevisionRequest;
@@ -128,7 +127,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             Diagnosis diagnosis,
             ReachableManagers managers,
             PortCheck ports,
-            VolumeDiscovery volumes,
+            VolumeSurvey volumes,
             DemotionCheck demotions) {
         this.managers = managers;
         this.leader = leader;

@@ -9,10 +9,9 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.QuarantineRetry;
 import io.stackctl.node.control.probe.BindCheck;
 import io.stackctl.node.control.probe.PortCheck;
+import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.manager.ImageDigests;
 import io.stackctl.node.trust.Principal;
-import io.stackctl.node.volume.manager.VolumeDiscovery;
 import io.stackctl.plan.Planned;
 import io.stackctl.policy.Permission;
 import io.stackctl.policy.SpecPolicy;
@@ -32,9 +31,9 @@ final class DeployCalls {
     private final ControlLoop loop;
     private final ImageDigests digests;
     private final PortCheck ports;
-    private final VolumeDiscovery volumes;
+    private final VolumeSurvey volumes;
 
-    DeployCalls(Publisher publisher, ControlLoop loop, ImageDigests digests, PortCheck ports, VolumeDiscovery volumes) {
+    DeployCalls(Publisher publisher, ControlLoop loop, ImageDigests digests, PortCheck ports, VolumeSurvey volumes) {
         this.publisher = publisher;
         this.loop = loop;
         this.digests = digests;

@@ -5,12 +5,11 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.probe.PortCheck;
+import io.stackctl.node.control.registry.ImageDigests;
+import io.stackctl.node.control.registry.UncheckedImages;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.manager.ImageDigests;
-import io.stackctl.node.image.manager.UncheckedImages;
-import io.stackctl.node.volume.manager.VolumeDiscovery;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.RemoveContentsReply;
@@ -27,7 +26,7 @@ final class ServiceCalls {
     private final ImageDigests digests;
     private final StackParts parts;
     private final PortCheck ports;
-    private final VolumeDiscovery volumes;
+    private final VolumeSurvey volumes;
 
     ServiceCalls(
             Publisher publisher,
@@ -35,7 +34,7 @@ final class ServiceCalls {
             ImageDigests digests,
             StackParts parts,
             PortCheck ports,
-            VolumeDiscovery volumes) {
+            VolumeSurvey volumes) {
         this.publisher = publisher;
         this.loop = loop;
         this.digests = digests;

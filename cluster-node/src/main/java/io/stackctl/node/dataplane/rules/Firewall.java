@@ -5,7 +5,6 @@ import io.stackctl.node.dataplane.conntrack.ConnectionTable;
 import io.stackctl.node.dataplane.tunnel.HostProgram;
 import io.stackctl.node.dataplane.tunnel.Inet;
 import io.stackctl.node.dataplane.tunnel.Tunnels;
-import io.stackctl.node.probe.FirewallFaults;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
 import java.io.IOException;

@@ -4,7 +4,6 @@ import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Table;
-import io.stackctl.node.agent.task.NetworkJoiner;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.NodePicture;

@@ -7,7 +7,7 @@ import io.stackctl.cluster.StoredImage;
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.docker.EngineImages;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.image.engine.Images;
+import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.wire.proto.ImageNamesMessage;

@@ -2,7 +2,7 @@ package io.stackctl.node.image.manager;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.stackctl.node.image.store.BlobRefusal;
+import io.stackctl.node.store.blob.BlobRefusal;
 import io.stackctl.wire.ImageConfig;
 import java.io.IOException;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.grpc.stub.StreamObserver;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.wire.BlobChunks;
 import io.stackctl.wire.proto.BlobChunk;
 import io.stackctl.wire.proto.ReadBlobRequest;

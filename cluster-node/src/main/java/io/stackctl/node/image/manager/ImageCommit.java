@@ -7,7 +7,7 @@ import io.stackctl.cluster.StoredImage;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.image.manager.BlobInventoryClient.Inventory;
-import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.ImageConfig;

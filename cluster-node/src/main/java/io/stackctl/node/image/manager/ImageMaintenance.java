@@ -8,7 +8,7 @@ import io.stackctl.cluster.Table;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.plan.ImageCatalog;
 import java.io.IOException;
 import java.time.InstantSource;

@@ -9,7 +9,7 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.wire.proto.BlobMessage;
 import io.stackctl.wire.proto.CommitImageReply;

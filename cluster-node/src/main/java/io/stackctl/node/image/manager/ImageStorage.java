@@ -7,8 +7,8 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.store.BlobStore;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.node.store.blob.BlobStore;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 

@@ -3,7 +3,7 @@ package io.stackctl.node.image.manager;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.wire.proto.BlobChunk;
 import io.stackctl.wire.proto.BlobMessage;
 import io.stackctl.wire.proto.ImageReplicasGrpc;

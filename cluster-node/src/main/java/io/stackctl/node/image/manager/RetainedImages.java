@@ -1,7 +1,7 @@
 package io.stackctl.node.image.manager;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.node.image.engine.ImageUsers;
+import io.stackctl.node.docker.image.ImageUsers;
 import io.stackctl.text.ImageName;
 import java.util.List;
 import java.util.Set;

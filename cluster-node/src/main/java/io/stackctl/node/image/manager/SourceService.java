@@ -7,7 +7,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.schedule.ImageVariants;

@@ -2,9 +2,9 @@ package io.stackctl.node.member.api;
 
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
+import io.stackctl.node.io.Host;
 import io.stackctl.node.member.Membership;
 import io.stackctl.node.member.host.EngineStatus;
-import io.stackctl.node.member.host.Host;
 import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.store.LogFormat;

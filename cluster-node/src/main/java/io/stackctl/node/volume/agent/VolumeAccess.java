@@ -2,13 +2,13 @@ package io.stackctl.node.volume.agent;
 
 import io.stackctl.node.agent.link.ManagerLink.CommandStream;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
+import io.stackctl.node.agent.volume.UsedVolumes;
+import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.ArchiveReader;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.TreeDigest;
-import io.stackctl.node.volume.files.UsedVolumes;
-import io.stackctl.node.volume.files.VolumeDirectory;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.wire.ArchiveChecksum;
 import io.stackctl.wire.Pairs;

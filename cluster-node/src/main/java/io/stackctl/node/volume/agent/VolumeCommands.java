@@ -1,13 +1,12 @@
 package io.stackctl.node.volume.agent;
 
+import io.stackctl.node.agent.AgentFeatures;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
-import io.stackctl.node.agent.process.Processes;
-import io.stackctl.node.backup.agent.BackupCommands;
+import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
-import io.stackctl.node.volume.files.UsedVolumes;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;
 import io.stackctl.wire.proto.VolumeCommand;
@@ -23,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the volume commands that a manager sends to this node, each on its own stream and thread. */
-public final class VolumeCommands {
+public final class VolumeCommands implements AgentFeatures.VolumeRequests {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCommands.class);
 
     private static final Duration CLEANUP_TIMEOUT = Duration.ofMinutes(1);
@@ -31,26 +30,29 @@ public final class VolumeCommands {
     private final ManagerLink link;
     private final ContainerRuntime runtime;
     private final UsedVolumes used;
-    private final BackupCommands backups;
-    private volatile DirectTransfers direct = DirectTransfers.none();
+    private final VolumeBackups backups;
+    private final DirectTransfers direct;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
     private final Set<String> lockedVolumes = new HashSet<>();
 
-    public VolumeCommands(ManagerLink link, ContainerRuntime runtime, UsedVolumes used, Processes processes) {
-        this.backups = new BackupCommands(runtime, used, processes);
+    public VolumeCommands(
+            ManagerLink link,
+            ContainerRuntime runtime,
+            UsedVolumes used,
+            DirectTransfers direct,
+            VolumeBackups backups) {
         this.link = link;
         this.runtime = runtime;
         this.used = used;
-    }
-
-    public void setDirectTransfers(DirectTransfers transfers) {
-        direct = transfers;
+        this.direct = direct;
+        this.backups = backups;
     }
 
     /**
      * Starts the command without blocking. Uses a platform thread, because a virtual thread would occupy its carrier
      * while it waits for a pipe.
      */
+    @Override
     public void start(ExecRequest request) {
         var thread =
                 Thread.ofPlatform().daemon().name("volume-" + request.getId()).unstarted(() -> run(request));
@@ -58,11 +60,12 @@ public final class VolumeCommands {
         thread.start();
     }
 
-    /** Starts to delete the temporary data of a daemon that was killed. */
+    @Override
     public void cleanUp() {
         Thread.ofVirtual().name("backup-cleanup").start(backups::cleanUp);
     }
 
+    @Override
     public void cancelAll() {
         running.values().forEach(Thread::interrupt);
     }

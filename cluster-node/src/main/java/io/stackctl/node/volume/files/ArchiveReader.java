@@ -1,5 +1,7 @@
 package io.stackctl.node.volume.files;
 
+import io.stackctl.node.agent.volume.VolumeDirectory;
+import io.stackctl.node.io.ChildProcess;
 import java.io.IOException;
 
 /** Reads a volume as a tar archive. */

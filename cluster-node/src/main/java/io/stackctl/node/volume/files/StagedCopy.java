@@ -1,5 +1,8 @@
 package io.stackctl.node.volume.files;
 
+import io.stackctl.node.agent.volume.FileSystemCalls;
+import io.stackctl.node.agent.volume.VolumeDirectory;
+import io.stackctl.node.io.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

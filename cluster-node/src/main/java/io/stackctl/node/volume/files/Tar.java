@@ -1,5 +1,6 @@
 package io.stackctl.node.volume.files;
 
+import io.stackctl.node.io.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

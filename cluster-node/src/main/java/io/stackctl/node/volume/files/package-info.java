@@ -1,4 +1,4 @@
-/** Reads, writes and measures the data of this node's volumes. */
+/** Archives, stages and verifies the data of this node's volumes. */
 @NullMarked
 package io.stackctl.node.volume.files;
 

@@ -1,14 +1,11 @@
 package io.stackctl.node.volume.manager;
 
-import io.grpc.StatusException;
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.RequestId;
+import io.stackctl.node.control.api.DiscoveredVolumes;
+import io.stackctl.node.control.api.VolumeSurvey;
 import io.stackctl.node.control.loop.Publisher;
-import io.stackctl.node.control.loop.Request;
-import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.trust.Principal;
@@ -23,12 +20,11 @@ import io.stackctl.wire.proto.VolumeQuery;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Asks the nodes for the volumes that services are about to mount and whose location the cluster has not recorded yet.
  */
-public final class VolumeDiscovery {
+public final class VolumeDiscovery implements VolumeSurvey {
     private final Publisher publisher;
     private final VolumeNodes nodes;
 
@@ -37,62 +33,8 @@ public final class VolumeDiscovery {
         this.nodes = new VolumeNodes(publisher, agents, broker);
     }
 
-    /** What the nodes reported about the volumes of these services. */
-    public record Findings(List<ServiceSpec> services, VolumeAdoption.NodeVolumeReports survey) {
-        /** Returns the state with the discovered volume locations, against which the services would be planned. */
-        public ClusterState applyLocations(ClusterState state) throws StatusException {
-            var adoption = VolumeAdoption.of(state, services, survey);
-            if (!adoption.refusals().isEmpty()) {
-                throw Refusals.refused(String.join("\n", adoption.refusals()));
-            }
-            return state.with(adoption.changes());
-        }
-
-        public List<String> notes(ClusterState state) {
-            return VolumeAdoption.of(state, services, survey).notes();
-        }
-
-        /** Wraps the request so that it also records the volume locations. Nothing is recorded if it is refused. */
-        public <T> Request<T> wrap(Request<T> request) {
-            return services.isEmpty() ? request : new RequestWithLocations<>(request, this);
-        }
-    }
-
-    private record RequestWithLocations<T>(Request<T> request, Findings findings) implements Request<T> {
-        @Override
-        public RequestId id() {
-            return request.id();
-        }
-
-        @Override
-        public String reason() {
-            return request.reason();
-        }
-
-        @Override
-        public Planned<T> plan(ClusterState state, Context context) {
-            var adoption = VolumeAdoption.of(state, findings.services(), findings.survey());
-            if (!adoption.refusals().isEmpty()) {
-                return new Planned.Refused<>(
-                        RequestError.of(RequestError.Kind.CONFLICT, String.join("\n", adoption.refusals())));
-            }
-            return switch (request.plan(state.with(adoption.changes()), context)) {
-                case Planned.Refused<T> refused -> refused;
-                case Planned.Accepted<T>(var changes, var reply) ->
-                    new Planned.Accepted<>(
-                            Stream.concat(adoption.changes().stream(), changes.stream())
-                                    .toList(),
-                            reply);
-            };
-        }
-
-        @Override
-        public T replyToRetry(Answered result) {
-            return request.replyToRetry(result);
-        }
-    }
-
-    public Findings find(List<ServiceSpec> services) {
+    @Override
+    public DiscoveredVolumes find(List<ServiceSpec> services) {
         var state = publisher.state();
         var permitted = VolumeAdoption.volumesWithoutLocation(state, services).isEmpty()
                 ? List.<ServiceSpec>of()
@@ -110,13 +52,11 @@ public final class VolumeDiscovery {
                 found.put(node, kinds);
             });
         }
-        return new Findings(names.isEmpty() ? List.of() : permitted, new VolumeAdoption.NodeVolumeReports(found));
+        return new DiscoveredVolumes(
+                names.isEmpty() ? List.of() : permitted, new VolumeAdoption.NodeVolumeReports(found));
     }
 
-    /**
-     * Omits the data loss warnings for discarded anonymous volumes that are empty. {@code before} is the cluster state
-     * before the plan is applied.
-     */
+    @Override
     public List<DataLossMessage> withoutEmptyVolumes(List<DataLossMessage> losses, ClusterState before) {
         return EmptyVolumes.without(losses, before, nodes);
     }

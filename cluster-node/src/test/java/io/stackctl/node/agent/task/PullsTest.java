@@ -13,7 +13,7 @@ import io.stackctl.fixtures.node.FakeRuntime.Verb;
 import io.stackctl.node.agent.WorkerFixture;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
-import io.stackctl.node.image.engine.PullLimits;
+import io.stackctl.node.docker.image.PullLimits;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.StoredReference;

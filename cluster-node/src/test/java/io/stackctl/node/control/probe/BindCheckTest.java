@@ -9,7 +9,7 @@ import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.agent.probe.HostProber;
 import io.stackctl.node.control.loop.RequestError;
-import io.stackctl.node.probe.FirewallFaults;
+import io.stackctl.node.dataplane.rules.FirewallFaults;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -74,7 +74,7 @@ class BindCheckTest {
         var query = HostQuery.newBuilder()
                 .addAllPaths(List.of(directory.toString(), missing, "bad\0name"))
                 .build();
-        assertThat(new HostProber(_ -> Optional.empty(), _ -> FirewallFaults.NONE)
+        assertThat(new HostProber(_ -> Optional.empty(), _ -> FirewallFaults.NONE, Optional::empty)
                         .probe(query)
                         .getMissingPathsList())
                 .containsExactly(missing);

@@ -3,6 +3,8 @@ package io.stackctl.node.volume.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.node.agent.volume.VolumeDirectory;
+import io.stackctl.node.io.ChildProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

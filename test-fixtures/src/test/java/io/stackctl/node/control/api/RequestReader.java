@@ -1,10 +1,10 @@
 package io.stackctl.node.control.api;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.control.registry.ImageDigests;
+import io.stackctl.node.control.registry.UncheckedImages;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
-import io.stackctl.node.image.manager.ImageDigests;
-import io.stackctl.node.image.manager.UncheckedImages;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.DeployRequest;

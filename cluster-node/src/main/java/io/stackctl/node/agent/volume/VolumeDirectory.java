@@ -1,0 +1,88 @@
+package io.stackctl.node.agent.volume;
+
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.io.ChildProcess;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/** The directory that holds the data of a volume, at the path through which this process can access it. */
+public record VolumeDirectory(Path path) {
+    /** The host's file system, for a daemon that runs in a container with the host's PID namespace. */
+    private static final String HOST_ROOT = "/proc/1/root";
+
+    public static VolumeDirectory of(EngineVolumes.Volume volume) throws IOException {
+        if (!volume.onNodeDisk()) {
+            throw new IOException("volume " + volume.name() + " is not stored by the engine (it has "
+                    + (volume.local() ? "a device option" : "driver " + volume.driver())
+                    + "); copy its data with the storage system's own tools");
+        }
+        return new VolumeDirectory(locate(volume.mountpoint()));
+    }
+
+    /** Returns the path through which this process can access a directory on the engine's host. */
+    public static Path locate(String directory) throws IOException {
+        if (directory.startsWith("/")) {
+            for (var root : List.of("", HOST_ROOT)) {
+                var path = Path.of(root + directory);
+                if (Files.isDirectory(path)) {
+                    return path;
+                }
+            }
+        }
+        throw new IOException("the daemon cannot access " + directory
+                + "; run it as root on the engine's host, or in a container with --privileged --pid host");
+    }
+
+    public boolean isEmpty() throws IOException {
+        try (var entries = Files.list(path)) {
+            return entries.findAny().isEmpty();
+        }
+    }
+
+    /**
+     * Renames this directory to replace the directory of {@code target}, an empty and unused volume, and leaves an
+     * empty directory at the old path. A running container keeps writing to the moved directory. A repeated call does
+     * nothing, because a second move would replace the moved directory.
+     */
+    public void moveTo(VolumeDirectory target) throws IOException {
+        var marker = path.resolveSibling("stackctl-moved");
+        if (Files.exists(marker)) {
+            return;
+        }
+        Files.move(path, target.path, StandardCopyOption.ATOMIC_MOVE);
+        Files.createFile(marker);
+        Files.createDirectory(path);
+        for (var changed : List.of(target.path, path)) {
+            try (var parent = FileChannel.open(changed.resolveSibling("."))) {
+                parent.force(true);
+            }
+        }
+    }
+
+    /** The bytes on disk; empty if they cannot be counted in time. */
+    public OptionalLong size(Duration timeout) throws IOException, InterruptedException {
+        if (!timeout.isPositive()) {
+            return OptionalLong.empty();
+        }
+        try (var du = ChildProcess.start(List.of("du", "--summarize", "--block-size=1", "--", path + "/"))) {
+            if (!du.process().waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                return OptionalLong.empty();
+            }
+            // Ignore the exit code and error lines: du reports files that vanish while it runs, but still prints a
+            // total.
+            return du.await()
+                    .messages()
+                    .lines()
+                    .filter(line -> line.matches("[0-9]{1,18}\t.*"))
+                    .mapToLong(line -> Long.parseLong(line.substring(0, line.indexOf('\t'))))
+                    .findFirst();
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.stackctl.node.control.api;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.stackctl.cluster.Answered;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeAdoption;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What the nodes reported about the volumes of these services. */
+public record DiscoveredVolumes(List<ServiceSpec> services, VolumeAdoption.NodeVolumeReports survey) {
+    /** Returns the state with the discovered volume locations, against which the services would be planned. */
+    public ClusterState applyLocations(ClusterState state) throws StatusException {
+        var adoption = VolumeAdoption.of(state, services, survey);
+        if (!adoption.refusals().isEmpty()) {
+            throw Status.FAILED_PRECONDITION
+                    .withDescription(String.join("\n", adoption.refusals()))
+                    .asException();
+        }
+        return state.with(adoption.changes());
+    }
+
+    public List<String> notes(ClusterState state) {
+        return VolumeAdoption.of(state, services, survey).notes();
+    }
+
+    /** Wraps the request so that it also records the volume locations. Nothing is recorded if it is refused. */
+    public <T> Request<T> wrap(Request<T> request) {
+        return services.isEmpty() ? request : new RequestWithLocations<>(request, this);
+    }
+
+    private record RequestWithLocations<T>(Request<T> request, DiscoveredVolumes discovered) implements Request<T> {
+        @Override
+        public RequestId id() {
+            return request.id();
+        }
+
+        @Override
+        public String reason() {
+            return request.reason();
+        }
+
+        @Override
+        public Planned<T> plan(ClusterState state, Context context) {
+            var adoption = VolumeAdoption.of(state, discovered.services(), discovered.survey());
+            if (!adoption.refusals().isEmpty()) {
+                return new Planned.Refused<>(
+                        RequestError.of(RequestError.Kind.CONFLICT, String.join("\n", adoption.refusals())));
+            }
+            return switch (request.plan(state.with(adoption.changes()), context)) {
+                case Planned.Refused<T> refused -> refused;
+                case Planned.Accepted<T>(var changes, var reply) ->
+                    new Planned.Accepted<>(
+                            Stream.concat(adoption.changes().stream(), changes.stream())
+                                    .toList(),
+                            reply);
+            };
+        }
+
+        @Override
+        public T replyToRetry(Answered result) {
+            return request.replyToRetry(result);
+        }
+    }
+}

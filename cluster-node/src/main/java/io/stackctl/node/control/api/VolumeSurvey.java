@@ -1,0 +1,18 @@
+package io.stackctl.node.control.api;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.wire.proto.DataLossMessage;
+import java.util.List;
+
+/** Queries the nodes for the facts about volumes that a plan needs and the cluster state does not have. */
+public interface VolumeSurvey {
+    /** Finds the existing volumes that the services mount and whose location is not recorded yet. */
+    DiscoveredVolumes find(List<ServiceSpec> services);
+
+    /**
+     * Omits the data loss warnings for discarded anonymous volumes that are empty. {@code before} is the cluster state
+     * before the plan is applied.
+     */
+    List<DataLossMessage> withoutEmptyVolumes(List<DataLossMessage> losses, ClusterState before);
+}

@@ -1,0 +1,48 @@
+package io.stackctl.node.control.registry;
+
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Images whose current digest could not be obtained from their registry. They must not be reported as unchanged.
+ *
+ * @param services the names of the services that use these images
+ * @param warnings one warning per image
+ */
+public record UncheckedImages(List<String> services, List<String> warnings) {
+    public static final UncheckedImages NONE = new UncheckedImages(List.of(), List.of());
+
+    private static final int MAX_LISTED_SERVICES = 5;
+
+    public UncheckedImages {
+        services = List.copyOf(services);
+        warnings = List.copyOf(warnings);
+    }
+
+    static UncheckedImages of(List<ServiceSpec> requested, RegistryLookups lookups) {
+        var services = new ArrayList<String>();
+        var warnings = new ArrayList<String>();
+        lookups.failed().forEach((image, reason) -> {
+            var names = requested.stream()
+                    .filter(service -> service.container().image().equals(image) && ImageDigests.pinnable(service))
+                    .map(ServiceSpec::name)
+                    .toList();
+            if (names.isEmpty()) {
+                return; // The compose file already pins this image.
+            }
+            services.addAll(names);
+            warnings.add(
+                    "cannot resolve the digest of image " + image + " for " + formatServices(names) + ": " + reason);
+        });
+        return new UncheckedImages(services, warnings);
+    }
+
+    private static String formatServices(List<String> services) {
+        int more = services.size() - MAX_LISTED_SERVICES;
+        return (services.size() == 1 ? "service " : "services ")
+                + services.stream().limit(MAX_LISTED_SERVICES).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+}

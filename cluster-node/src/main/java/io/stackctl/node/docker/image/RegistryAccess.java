@@ -1,0 +1,72 @@
+package io.stackctl.node.docker.image;
+
+import io.stackctl.node.docker.RegistryLimits;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.io.Strings;
+import io.stackctl.spec.ImageRegistry;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Recognizes registry authentication errors and suggests a remedy. */
+public final class RegistryAccess {
+    /**
+     * Errors are recognized by these phrases, because the engine forwards the messages of registries and of its own
+     * libraries with arbitrary status codes.
+     */
+    private static final List<String> AUTHENTICATION_PHRASES = List.of(
+            "access denied",
+            "access to the resource is denied",
+            "no basic auth credentials",
+            "unauthorized",
+            "authentication required",
+            "authentication is required",
+            "authorization failed",
+            "authorization token has expired",
+            "insufficient_scope",
+            "incorrect username or password",
+            "403 forbidden");
+
+    /** The registry protocol's error code, followed by the registry's own text: {@code denied: denied}. */
+    private static final Pattern DENIED = Pattern.compile("(?:^|[:\\n]\\s*)denied: ");
+
+    /** Matches credentials to redact, because a registry or its proxy may echo them in an error message. */
+    private static final Pattern CREDENTIALS =
+            Pattern.compile("(?i)(\\b(?:basic|bearer)\\s+)[a-z0-9+/=._~-]{8,}|(://)[^/@\\s]+(?=@)");
+
+    private RegistryAccess() {}
+
+    /** Reclassifies an authentication error as {@link Kind#LOGIN}. */
+    public static RuntimeFailure classify(RuntimeFailure failure) {
+        var text = failure.text().toLowerCase(Locale.ROOT);
+        boolean isAuthError = AUTHENTICATION_PHRASES.stream().anyMatch(text::contains)
+                || DENIED.matcher(text).find();
+        return isAuthError && !failure.unreachable() ? new RuntimeFailure(Kind.LOGIN, failure.text()) : failure;
+    }
+
+    /**
+     * Returns the failure's message for use in a sentence: on one line, with credentials redacted, and truncated,
+     * because error responses can be pages long.
+     */
+    public static String safeMessage(RuntimeFailure failure) {
+        var line = new StringBuilder();
+        failure.text()
+                .codePoints()
+                .map(code -> Character.isISOControl(code) || Character.getType(code) == Character.FORMAT ? ' ' : code)
+                .forEach(line::appendCodePoint);
+        var clean = CREDENTIALS.matcher(line).replaceAll("$1$2***");
+        return Strings.truncate(
+                clean.strip().replaceAll(" {2,}", " ").replaceFirst("\\.$", ""), RegistryLimits.MAX_MESSAGE_LENGTH);
+    }
+
+    /** Returns the remedy for the user. {@code credentialsSent} means that credentials were sent and rejected. */
+    public static String remedy(String image, boolean credentialsSent) {
+        var registry = ImageRegistry.of(image);
+        var login = "docker login" + (registry.equals(ImageRegistry.HUB) ? "" : " " + registry);
+        return credentialsSent
+                ? "the registry rejected the credentials: run " + login
+                        + " again, then deploy with --with-registry-auth"
+                : "if the image is private, run " + login + ", then deploy with --with-registry-auth";
+    }
+}

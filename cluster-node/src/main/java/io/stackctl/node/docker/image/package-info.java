@@ -1,0 +1,5 @@
+/** Image names, pulls and registry lookups. */
+@NullMarked
+package io.stackctl.node.docker.image;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,134 @@
+package io.stackctl.node.docker.volume;
+
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.container.ContainerRequest;
+import io.stackctl.node.docker.http.EngineCall;
+import io.stackctl.node.docker.http.EngineHttp;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/** Manages named volumes through the Docker Engine API. */
+public final class DockerVolumes implements EngineVolumes {
+    private static final Pattern ANONYMOUS = Pattern.compile("[0-9a-f]{64}");
+    private static final List<String> EXITED_STATES = List.of("exited", "dead");
+
+    /** This timeout is long, because the engine responds only after it has deleted every file. */
+    private static final Duration REMOVE_TIMEOUT = Duration.ofMinutes(10);
+
+    private final EngineHttp http;
+
+    public DockerVolumes(EngineHttp http) {
+        this.http = http;
+    }
+
+    @Override
+    public List<Volume> list() throws RuntimeFailure {
+        return http.call(EngineCall.get("volumes"))
+                .path("Volumes")
+                .valueStream()
+                .map(DockerVolumes::read)
+                .filter(volume -> !ANONYMOUS.matcher(volume.name()).matches())
+                .toList();
+    }
+
+    @Override
+    public Optional<Volume> find(String name) throws RuntimeFailure {
+        return http.find(EngineCall.get("volumes", name)).map(DockerVolumes::read);
+    }
+
+    @Override
+    public Volume ensure(String name, Map<String, String> labels, Map<String, String> options) throws RuntimeFailure {
+        var existing = find(name);
+        if (existing.isPresent()) {
+            return existing.get();
+        }
+        var body = ContainerRequest.object().put("Name", name).put("Driver", "local");
+        body.set("Labels", ContainerRequest.map(labels));
+        body.set("DriverOpts", ContainerRequest.map(options));
+        return read(http.call(EngineCall.post("volumes", "create").withBody(body)));
+    }
+
+    @Override
+    public List<MountingContainer> mountingContainers(String name) throws RuntimeFailure {
+        var filters = ContainerRequest.object();
+        filters.putArray("volume").add(name);
+        var containers = new ArrayList<MountingContainer>();
+        for (var container :
+                http.call(EngineCall.get("containers", "json").with("all", true).with("filters", filters.toString()))) {
+            var state = container.path("State").asString("");
+            containers.add(new MountingContainer(
+                    container.path("Id").asString(""),
+                    container.path("Names").path(0).asString("").replaceFirst("^/", ""),
+                    container.path("Labels").has(Labels.TASK),
+                    !EXITED_STATES.contains(state) && !state.equals("created") && !state.equals("removing"),
+                    EXITED_STATES.contains(state),
+                    container
+                            .path("Mounts")
+                            .valueStream()
+                            .anyMatch(mount -> mount.path("Name").asString("").equals(name)
+                                    && mount.path("RW").asBoolean(true))));
+        }
+        return containers;
+    }
+
+    @Override
+    public void remove(String name) throws RuntimeFailure {
+        var containers = mountingContainers(name);
+        for (var mounting : containers) {
+            if (!mounting.isTask() || mounting.running()) {
+                throw new RuntimeFailure(
+                        RuntimeFailure.Kind.CONFLICT,
+                        "volume " + name + " is mounted by container " + mounting.name()
+                                + "; remove the container first");
+            }
+        }
+        for (var mounting : containers) {
+            if (mounting.ended()) {
+                removeContainer(mounting.id());
+            }
+        }
+        var _ = http.find(EngineCall.delete("volumes", name).withTimeout(REMOVE_TIMEOUT));
+    }
+
+    @Override
+    public String directory() throws RuntimeFailure {
+        return http.info().path("DockerRootDir").asString("") + "/volumes";
+    }
+
+    private void removeContainer(String id) throws RuntimeFailure {
+        try {
+            var _ = http.find(EngineCall.delete("containers", id).with("v", true));
+        } catch (RuntimeFailure failure) {
+            // A conflict means that the agent is removing the container at the same time.
+            if (failure.kind() != RuntimeFailure.Kind.CONFLICT) {
+                throw failure;
+            }
+        }
+    }
+
+    private static Volume read(JsonNode volume) {
+        return new Volume(
+                volume.path("Name").asString(""),
+                volume.path("Driver").asString(""),
+                volume.path("Mountpoint").asString(""),
+                volume.path("CreatedAt").asString(""),
+                toStringMap(volume.path("Labels")),
+                toStringMap(volume.path("Options")));
+    }
+
+    private static SortedMap<String, String> toStringMap(JsonNode object) {
+        var texts = new TreeMap<String, String>();
+        object.properties()
+                .forEach(entry -> texts.put(entry.getKey(), entry.getValue().asString("")));
+        return texts;
+    }
+}

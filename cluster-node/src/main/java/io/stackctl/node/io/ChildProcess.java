@@ -1,0 +1,115 @@
+package io.stackctl.node.io;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** A child process on the host. Closing it kills it. */
+public final class ChildProcess implements AutoCloseable {
+    private static final int MAX_MESSAGE_BYTES = 8 << 10;
+    private static final int MAX_REPORTED_LINES = 3;
+
+    private final Process process;
+
+    @SuppressWarnings("JdkObsolete") // Two threads use it.
+    private final StringBuffer diagnosticOutput = new StringBuffer();
+
+    private final CompletableFuture<String> messages = new CompletableFuture<>();
+
+    /** How a program ended. {@code messages} is the beginning of its diagnostic output. */
+    public record Result(int code, String messages) {
+        public String summary() {
+            return messages.isBlank()
+                    ? "exit code " + code
+                    : messages.lines()
+                            .filter(line -> !line.startsWith("block ") && !line.startsWith("tar: Exiting with"))
+                            .limit(MAX_REPORTED_LINES)
+                            .collect(Collectors.joining("; "));
+        }
+    }
+
+    /** Starts a program whose stdout is data, to be read from {@link #output}. */
+    public static ChildProcess startWithOutput(List<String> command) throws IOException {
+        return new ChildProcess(new ProcessBuilder(command), Map.of());
+    }
+
+    /** Starts a program whose stdout is collected with its stderr as diagnostic output. */
+    public static ChildProcess start(List<String> command) throws IOException {
+        return new ChildProcess(new ProcessBuilder(command).redirectErrorStream(true), Map.of());
+    }
+
+    /** Like {@link #startWithOutput}, but the kernel kills the program if the calling platform thread or the daemon ends. */
+    public static ChildProcess startTiedToThread(List<String> command, Path directory, Map<String, String> environment)
+            throws IOException {
+        var builder = new ProcessBuilder("setpriv", "--pdeathsig", "KILL", "--").directory(directory.toFile());
+        builder.command().addAll(command);
+        var variables = new HashMap<>(environment);
+        variables.putIfAbsent("PATH", System.getenv().getOrDefault("PATH", "/usr/bin:/bin"));
+        return new ChildProcess(builder, variables);
+    }
+
+    private ChildProcess(ProcessBuilder builder, Map<String, String> environment) throws IOException {
+        // Clear the environment, so that variables such as TAR_OPTIONS cannot change the result. Use the C locale,
+        // because callers parse the program's messages.
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        builder.environment().put("LC_ALL", "C");
+        this.process = builder.start();
+        var stream = builder.redirectErrorStream() ? process.getInputStream() : process.getErrorStream();
+        Thread.ofPlatform().daemon().name("volume-program").start(() -> collect(stream));
+    }
+
+    private void collect(InputStream stream) {
+        try (stream) {
+            var buffer = new byte[MAX_MESSAGE_BYTES];
+            for (int length = stream.read(buffer); length > 0; length = stream.read(buffer)) {
+                if (diagnosticOutput.length() < MAX_MESSAGE_BYTES) {
+                    diagnosticOutput.append(new String(buffer, 0, length, StandardCharsets.UTF_8));
+                }
+            }
+        } catch (IOException _) {
+            // The program was killed.
+        } finally {
+            messages.complete(diagnosticOutput.toString());
+        }
+    }
+
+    /** Returns the complete lines of diagnostic output that the program has printed so far. */
+    public String diagnosticOutput() {
+        return diagnosticOutput.substring(0, diagnosticOutput.lastIndexOf("\n") + 1);
+    }
+
+    public InputStream output() {
+        return process.getInputStream();
+    }
+
+    public OutputStream input() {
+        return process.getOutputStream();
+    }
+
+    public Process process() {
+        return process;
+    }
+
+    public Result await() throws InterruptedException {
+        return new Result(process.waitFor(), messages.join());
+    }
+
+    /** Waits for the program to exit even if the thread is interrupted, so that cleanup can complete. */
+    public Result join() {
+        return new Result(process.onExit().join().exitValue(), messages.join());
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly();
+        var _ = join();
+    }
+}

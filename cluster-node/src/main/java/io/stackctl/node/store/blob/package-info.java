@@ -1,0 +1,5 @@
+/** A content-addressed store for the layers and configs of uploaded images and project files. */
+@NullMarked
+package io.stackctl.node.store.blob;
+
+import org.jspecify.annotations.NullMarked;

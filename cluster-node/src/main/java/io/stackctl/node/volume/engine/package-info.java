@@ -1,5 +1,0 @@
-/** The Docker Engine's volumes. */
-@NullMarked
-package io.stackctl.node.volume.engine;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,18 @@
+package io.stackctl.node.wiring;
+
+import io.stackctl.node.agent.AgentFeatures;
+import io.stackctl.node.backup.agent.BackupCommands;
+import io.stackctl.node.backup.restic.Restic;
+import io.stackctl.node.image.agent.NodeImages;
+import io.stackctl.node.volume.agent.DirectTransfers;
+import io.stackctl.node.volume.agent.VolumeCommands;
+
+/** Creates the image, volume and backup features of an agent. */
+public record AgentWiring(DirectTransfers transfers) implements AgentFeatures.Factory {
+    @Override
+    public AgentFeatures create(AgentFeatures.Context agent) {
+        var backups = new BackupCommands(agent.runtime(), agent.volumes(), agent.processes());
+        var volumes = new VolumeCommands(agent.link(), agent.runtime(), agent.volumes(), transfers, backups);
+        return new AgentFeatures(new NodeImages(agent), volumes, Restic::version);
+    }
+}
