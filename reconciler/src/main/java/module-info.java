@@ -5,7 +5,10 @@ import org.jspecify.annotations.NullMarked;
  * in it can use an I/O, networking, clock or logging library.
  */
 @NullMarked
-@SuppressWarnings("requires-automatic") // RecordBuilder declares its module name only in its manifest.
+@SuppressWarnings({
+    "requires-automatic", // RecordBuilder declares its module name only in its manifest.
+    "module" // The target of the qualified exports is compiled after this module.
+})
 module io.stackctl.reconciler {
     requires static transitive org.jspecify;
     requires static io.soabase.recordbuilder.core;
@@ -25,4 +28,12 @@ module io.stackctl.reconciler {
     exports io.stackctl.event;
     exports io.stackctl.template;
     exports io.stackctl.view;
+    exports io.stackctl.option to
+            io.stackctl.compose;
+    exports io.stackctl.spec.backup to
+            io.stackctl.compose;
+    exports io.stackctl.spec.project to
+            io.stackctl.compose;
+    exports io.stackctl.text to
+            io.stackctl.compose;
 }

@@ -82,6 +82,8 @@ public record Diagnostics(List<Diagnostic> all) {
 
         private int suggestionCount;
 
+        public Collector() {}
+
         public void add(Diagnostic diagnostic) {
             boolean isFollowOn = diagnostic.isError()
                     && diagnostic.span().filter(this::hasErrorWithin).isPresent();

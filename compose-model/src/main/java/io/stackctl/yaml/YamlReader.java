@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.DocumentEndEvent;
 import org.snakeyaml.engine.v2.events.DocumentStartEvent;
@@ -19,6 +18,8 @@ import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
  * Reads the first document of a YAML file.
@@ -95,7 +96,7 @@ public final class YamlReader {
                 .setCodePointLimit(Limits.MAX_CODE_POINTS)
                 .setBufferSize(Math.min(text.length(), Limits.BUFFER_SIZE) + 1)
                 .build();
-        Iterator<Event> events = new Parse(settings).parseString(text).iterator();
+        Iterator<Event> events = new ParserImpl(settings, new StreamReader(settings, text));
         TreeBuilder tree = new TreeBuilder(source, problems);
         tags = tree.tags();
         while (events.hasNext()) {
