@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 public final class Inbox {
     private Instructions instructions;
     private boolean signaled;
+    private boolean wakeOnEveryDesiredState;
 
     /**
      * The instructions for one task.
@@ -24,7 +25,11 @@ public final class Inbox {
     public record Instructions(TaskAssignment assignment, boolean confirmed, boolean deleted) {
         /** Whether a manager has ordered the task to stop. */
         public boolean mustStop() {
-            return confirmed && (deleted || assignment.desired().compareTo(Desired.SHUTDOWN) >= 0);
+            return confirmed && isStopping();
+        }
+
+        boolean isStopping() {
+            return deleted || assignment.desired().compareTo(Desired.SHUTDOWN) >= 0;
         }
     }
 
@@ -33,9 +38,13 @@ public final class Inbox {
         this.signaled = true;
     }
 
-    /** Unchanged instructions do not wake the runner. */
+    /** Whether even unchanged instructions wake the runner, because it waits for another part of the desired node state. */
+    synchronized void setWakeOnEveryDesiredState(boolean wake) {
+        wakeOnEveryDesiredState = wake;
+    }
+
     synchronized void put(Instructions latest) {
-        if (!latest.equals(instructions)) {
+        if (wakeOnEveryDesiredState || !latest.equals(instructions)) {
             instructions = latest;
             signal();
         }

@@ -49,6 +49,9 @@ final class Preparation {
 
         /** Nothing can be done until a signal or a new desired node state arrives. */
         record Waiting(String message) implements Progress {}
+
+        /** The container can be created only once the tasks whose namespaces it joins are running. */
+        record WaitingForNamespaces() implements Progress {}
     }
 
     Progress step(TaskAssignment task, StartQueue queue) throws RuntimeFailure, InterruptedException {
@@ -80,7 +83,7 @@ final class Preparation {
                 && !SharedNamespaces.of(task.spec()).isEmpty();
         var modes = context.namespaces().modes(context.runtime(), task);
         if (waitsForRunningState || modes.isEmpty()) {
-            return new Progress.Waiting(NamespaceOwners.WAIT_MESSAGE);
+            return new Progress.WaitingForNamespaces();
         }
         var resolvConf = resolvConf(task, networks);
         var files = fileOwners(context, task).remap(task.files());

@@ -63,7 +63,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aTaskWantedReadyHasAContainerThatIsNotStarted() {
+    void aTaskWithDesiredStateReadyIsCreatedButNotStarted() {
         bench.follow(nodeState(1).with(task("t1").desired(Desired.READY)));
 
         bench.await("t1", Phase.READY);
@@ -75,7 +75,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void whatTheEngineCannotDoIsReportedForTheTaskToItsEnd() {
+    void engineWarningsStayInTheStatusUntilTheTaskEnds() {
         bench.engine.warn("Memory limit discarded.");
         bench.follow(nodeState(1).with(task("t1")));
 
@@ -95,7 +95,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void anotherExitCodeFailsItAndIsReported() {
+    void aNonzeroExitCodeFailsTheTaskAndIsReported() {
         bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
@@ -184,7 +184,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void anImageThatCannotBeHadRejectsTheTaskWithTheEnginesMessage() {
+    void anUnavailableImageRejectsTheTaskWithTheEnginesMessage() {
         bench.follow(nodeState(1).with(task("t1").image("nowhere:1")));
 
         var status = bench.await("t1", Phase.REJECTED);
@@ -218,7 +218,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void removalTakesContainerAndFilesAway() {
+    void removalDeletesTheContainerAndItsFiles() {
         bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
@@ -258,7 +258,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void whatWasMissedWhileTheEngineWasUnreachableIsFoundWhenItIsBack() {
+    void changesDuringAnEngineOutageAreDetectedAfterIt() {
         bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
@@ -300,7 +300,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aFailureThatMayPassIsMetWithAnotherTry() {
+    void aTransientFailureIsRetried() {
         bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "device busy"));
         bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "device busy"));
 
@@ -310,7 +310,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aFailureThatDoesNotPassEndsTheTaskAfterSomeTries() {
+    void aPersistentFailureEndsTheTaskAtTheRetryLimit() {
         for (int i = 0; i < 3; i++) {
             bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "disk full"));
         }
@@ -321,7 +321,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aPullThatDoesNotGetThroughEndsTheTaskAfterSomeTries() {
+    void aFailingPullEndsTheTaskAtTheRetryLimit() {
         for (int i = 0; i < 3; i++) {
             bench.engine.failNext(Verb.PULL, new RuntimeFailure(Kind.BROKEN, "dial tcp: connection refused"));
         }
@@ -344,7 +344,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aBindSourceThatIsNotThereFailsTheTaskAtItsStart() {
+    void aMissingBindSourceFailsTheTaskAtItsStart() {
         bench.missingPaths.add(Path.of("/data/absent"));
 
         bench.follow(nodeState(1)
@@ -397,7 +397,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void templatesAreFilledInWithWhatIsKnownOfTheTaskAndItsNode() {
+    void templatesAreExpandedWithTaskAndNodeFields() {
         var naming = new Naming(
                 Optional.of("{{.Node.Hostname}}-{{.Task.Slot}}"),
                 Optional.empty(),

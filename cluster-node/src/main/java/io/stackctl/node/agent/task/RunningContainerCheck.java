@@ -1,0 +1,156 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Status;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.ContainerState.Health;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.view.TaskAssignment;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Decides whether a task whose container runs is still starting, is running, or has to be stopped. Not thread-safe. */
+final class RunningContainerCheck {
+    private final TaskRunnerContext context;
+    private final Inbox inbox;
+    private final TaskStatusTracker tracker;
+    private final TaskContainer taskContainer;
+    private final TaskHooks hooks;
+    private final EngineRetries retries;
+    private final ListeningPortCheck portCheck;
+    private final StaleImageCheck staleImageCheck;
+
+    RunningContainerCheck(
+            TaskRunnerContext context,
+            Inbox inbox,
+            TaskStatusTracker tracker,
+            TaskContainer taskContainer,
+            TaskHooks hooks,
+            EngineRetries retries) {
+        this.context = context;
+        this.inbox = inbox;
+        this.tracker = tracker;
+        this.taskContainer = taskContainer;
+        this.hooks = hooks;
+        this.retries = retries;
+        this.portCheck = new ListeningPortCheck(context);
+        this.staleImageCheck = new StaleImageCheck(context);
+    }
+
+    NextStep run(TaskAssignment task, ContainerState container) throws RuntimeFailure {
+        context.contents().volumes().markRunning(task);
+        staleImageCheck.check(task, container, tracker);
+        OutdatedSocketCheck.check(context.sockets(), task.spec(), container, tracker);
+
+        Optional<String> lostNetwork = taskContainer.lostNetwork(task, container);
+        if (lostNetwork.isPresent()) {
+            int exitCode = taskContainer.stop(task, container);
+            tracker.setStatus(Statuses.disconnected(tracker.status(), exitCode, lostNetwork.get(), now()));
+            return NextStep.ON_SIGNAL;
+        }
+        taskContainer.unpauseAfterTimeout(container);
+        return isStarting() ? continueStart(task, container) : checkHealth(task, container);
+    }
+
+    private NextStep continueStart(TaskAssignment task, ContainerState container) throws RuntimeFailure {
+        return switch (hooks.afterStart(task, container)) {
+            case TaskHooks.PostStart.Running _ -> {
+                tracker.setMessage("running post_start hooks");
+                yield NextStep.ON_SIGNAL;
+            }
+            case TaskHooks.PostStart.Failed(String error) -> {
+                int exitCode = taskContainer.stop(task, container);
+                tracker.setStatus(Statuses.failed(statusWith(container), now(), error, Optional.of(exitCode)));
+                yield NextStep.ON_SIGNAL;
+            }
+            case TaskHooks.PostStart.Succeeded _ -> {
+                NextStep next = checkHealth(task, container);
+                if (isStarting()) {
+                    tracker.setMessage(Status.PROCESS_STARTED);
+                }
+                yield next;
+            }
+        };
+    }
+
+    private NextStep checkHealth(TaskAssignment task, ContainerState container) throws RuntimeFailure {
+        Health health = container.paused() ? Health.SUSPENDED : container.health();
+        return switch (health) {
+            case NONE -> checkPorts(task, container);
+            case STARTING -> NextStep.ON_SIGNAL;
+            case SUSPENDED -> NextStep.onSignalOrAfter(AgentLimits.PAUSE_POLL_INTERVAL);
+            case HEALTHY -> handleHealthy(container);
+            case UNHEALTHY -> handleUnhealthy(task, container);
+        };
+    }
+
+    private NextStep handleHealthy(ContainerState container) {
+        markRunning(container);
+        if (tracker.status().unhealthy()) {
+            tracker.setError(Optional.empty());
+        }
+        return NextStep.ON_SIGNAL;
+    }
+
+    private NextStep handleUnhealthy(TaskAssignment task, ContainerState container) throws RuntimeFailure {
+        boolean wasHealthy = tracker.phase() == Phase.RUNNING;
+        if (ProjectLifecycle.stopsUnhealthy(task.spec(), wasHealthy)) {
+            int exitCode = taskContainer.stop(task, container);
+            tracker.setStatus(Statuses.unhealthy(statusWith(container), exitCode, container.lastProbe(), now()));
+            return NextStep.ON_SIGNAL;
+        }
+        if (tracker.isBlocked()) {
+            // The engine failure is cleared after this step, which would erase an error that is set now.
+            return NextStep.NOW;
+        }
+        // Report only the first failed check's output, because every report is a write to the cluster state.
+        if (!tracker.status().unhealthy()) {
+            tracker.setError(Optional.of(Statuses.failingHealthCheckError(container.lastProbe())));
+        }
+        return NextStep.ON_SIGNAL;
+    }
+
+    /** For a container without a health check. */
+    private NextStep checkPorts(TaskAssignment task, ContainerState container) {
+        // This step is polled often, so occasional failures must not add up to the limit.
+        retries.resetFailedAttempts();
+        if (tracker.isBlocked()) {
+            // The engine failure is cleared after this step. The error from before it may still apply.
+            return NextStep.NOW;
+        }
+        if (!isStarting() && tracker.status().error().isEmpty()) {
+            return NextStep.ON_SIGNAL;
+        }
+        // An update may correct the service's ports, even during the check.
+        inbox.setWakeOnEveryDesiredState(true);
+        ListeningPortCheck.Result result = portCheck.check(task, container);
+        inbox.setWakeOnEveryDesiredState(result.problem().isPresent());
+        if (result.ready()) {
+            markRunning(container);
+        }
+        if (result.isListening() || result.problem().isPresent()) {
+            tracker.setError(result.problem());
+        }
+        return new NextStep.OnSignal(result.recheckDelay());
+    }
+
+    private void markRunning(ContainerState container) {
+        if (isStarting()) {
+            tracker.setStatus(Statuses.running(statusWith(container), now()));
+        }
+    }
+
+    private boolean isStarting() {
+        return tracker.phase() == Phase.STARTING;
+    }
+
+    private Status statusWith(ContainerState container) {
+        return Statuses.withContainer(tracker.status(), container);
+    }
+
+    private Instant now() {
+        return context.clock().instant();
+    }
+}
