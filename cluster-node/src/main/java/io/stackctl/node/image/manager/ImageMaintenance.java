@@ -86,6 +86,7 @@ final class ImageMaintenance implements Runnable {
 
     private void checkDisk(ClusterState state) throws IOException, StatusException, InterruptedException {
         var needed = blobs(state);
+        store.recordNeeded(needed.keySet());
         if (!store.garbage(needed.keySet()).isEmpty()) {
             // Confirm with an up-to-date state before deleting: a manager that is starting or partitioned does not know
             // every image.

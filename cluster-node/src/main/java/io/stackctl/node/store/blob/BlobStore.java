@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.security.MessageDigest;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Stores blobs in files that are named after their SHA-256 digests. A file gets that name only after it has been
@@ -44,6 +48,7 @@ public final class BlobStore {
      */
     private final Set<String> recorded = new HashSet<>();
 
+    /** The unneeded files that {@link #recordNeeded} last counted, plus the blobs started since. Limits new writes. */
     private int unrecordedCount;
 
     /** Returns the free space on the disk. */
@@ -93,7 +98,7 @@ public final class BlobStore {
      * cluster state.
      */
     public synchronized Optional<Long> hold(String digest) throws IOException {
-        var size = size(digest);
+        Optional<Long> size = size(digest);
         if (size.isPresent()) {
             Files.setLastModifiedTime(file(digest), FileTime.from(clock.instant()));
         }
@@ -107,16 +112,7 @@ public final class BlobStore {
      * @param minSize a lower bound of its final size
      */
     public synchronized BlobWriter write(String digest, long offset, long minSize) throws IOException {
-        var other = writers.get(digest);
-        if (other != null && !other.closeIfIdle(BlobLimits.WRITER_IDLE_TIMEOUT)) {
-            throw new BlobRefusal(Kind.BUSY, "another transfer is writing layer " + digest);
-        }
-        if (writers.size() >= BlobLimits.MAX_WRITERS) {
-            List.copyOf(writers.values()).forEach(writer -> writer.closeIfIdle(BlobLimits.WRITER_IDLE_TIMEOUT));
-        }
-        if (writers.size() >= BlobLimits.MAX_WRITERS) {
-            throw new BlobRefusal(Kind.BUSY, BlobLimits.MAX_WRITERS + " layers are being transferred already");
-        }
+        makeRoomForWriter(digest);
         if (partialSize(digest) != offset) {
             throw new BlobRefusal(Kind.BUSY, "another transfer has changed layer " + digest);
         }
@@ -128,12 +124,34 @@ public final class BlobStore {
         }
         DurableFiles.createPrivateDirectory(directory);
         requireSpace(offset, Math.max(offset, minSize) - offset);
-        var file = FileChannel.open(
+        FileChannel file = FileChannel.open(
                 partial(digest), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         var writer = new BlobWriter(this, digest, file);
         writers.put(digest, writer);
-        unrecordedCount += offset == 0 ? 1 : 0;
+        if (offset == 0) {
+            unrecordedCount++;
+        }
         return writer;
+    }
+
+    /** Closes the idle writers that are in the way of a new one, and refuses if active ones remain. */
+    private void makeRoomForWriter(String digest) throws BlobRefusal {
+        boolean available = tryCloseIdleWriter(digest);
+        if (!available) {
+            throw new BlobRefusal(Kind.BUSY, "another transfer is writing layer " + digest);
+        }
+        if (writers.size() >= BlobLimits.MAX_WRITERS) {
+            List.copyOf(writers.keySet()).forEach(this::tryCloseIdleWriter);
+        }
+        if (writers.size() >= BlobLimits.MAX_WRITERS) {
+            throw new BlobRefusal(Kind.BUSY, BlobLimits.MAX_WRITERS + " layers are being transferred already");
+        }
+    }
+
+    /** Returns false if the blob has an active writer. */
+    private boolean tryCloseIdleWriter(String digest) {
+        BlobWriter writer = writers.get(digest);
+        return writer == null || writer.closeIfIdle(BlobLimits.WRITER_IDLE_TIMEOUT);
     }
 
     /**
@@ -143,9 +161,9 @@ public final class BlobStore {
      * @return false if the sink stopped the read
      */
     public boolean read(String digest, long offset, Sink sink) throws IOException, InterruptedException {
-        var hash = ImageConfig.newDigest();
-        try (var file = FileChannel.open(file(digest))) {
-            var input = Channels.newInputStream(file.position(offset));
+        MessageDigest hash = ImageConfig.newDigest();
+        try (FileChannel file = FileChannel.open(file(digest))) {
+            InputStream input = Channels.newInputStream(file.position(offset));
             var buffer = new byte[BlobChunks.MAX_CHUNK_BYTES];
             for (int length = input.readNBytes(buffer, 0, buffer.length);
                     length > 0;
@@ -171,49 +189,55 @@ public final class BlobStore {
     /** Immediately deletes every blob that is neither needed nor being written. For a store that is only a cache. */
     public synchronized void deleteAllExcept(Set<String> needed) throws IOException {
         unrecordedCount = 0;
-        if (Files.isDirectory(directory)) {
-            try (var files = Files.list(directory)) {
-                for (var file : files.toList()) {
-                    var digest = name(file).replace(PARTIAL, "");
-                    if (!needed.contains(digest) && !writers.containsKey(digest)) {
-                        Files.deleteIfExists(file);
-                    }
-                }
-            }
-        }
-    }
-
-    /**
-     * Returns the files that {@link #collectGarbage} would delete, given the blob digests of all images in the cluster state.
-     */
-    public synchronized List<Path> garbage(Set<String> needed) throws IOException {
-        recorded.addAll(needed);
-        if (!Files.isDirectory(directory)) {
-            recorded.retainAll(needed);
-            return List.of();
-        }
-        List<Path> unneeded;
-        try (var files = Files.list(directory)) {
-            unneeded = files.filter(file -> !needed.contains(name(file))).toList();
-        }
-        var names = new HashSet<>(unneeded.stream().map(BlobStore::name).toList());
-        recorded.removeIf(digest -> !needed.contains(digest) && !names.contains(digest));
-        unrecordedCount = unneeded.size();
-        return unneeded.stream().filter(this::expired).toList();
-    }
-
-    /** Deletes the blobs that no image in the cluster state and no recent push needs. */
-    public synchronized void collectGarbage(Set<String> needed) throws IOException {
-        for (var file : garbage(needed)) {
-            var writer = writers.get(name(file).replace(PARTIAL, ""));
-            if (writer == null || writer.closeIfIdle(BlobLimits.WRITER_IDLE_TIMEOUT)) {
+        for (Path file : files()) {
+            String digest = digestOf(file);
+            if (!needed.contains(digest) && !writers.containsKey(digest)) {
                 Files.deleteIfExists(file);
             }
         }
     }
 
-    private boolean expired(Path file) {
-        var retention = recorded.contains(name(file)) ? BlobLimits.HOLD_DURATION : BlobLimits.ABANDONED_RETENTION;
+    /** Records the blob digests of all images in the cluster state, and recounts the other files. */
+    public synchronized void recordNeeded(Set<String> needed) throws IOException {
+        Set<String> unneeded =
+                unneededFiles(needed).stream().map(BlobStore::name).collect(Collectors.toSet());
+        recorded.retainAll(unneeded);
+        recorded.addAll(needed);
+        unrecordedCount = unneeded.size();
+    }
+
+    /** Returns the files that are not needed and have expired. */
+    public synchronized List<Path> garbage(Set<String> needed) throws IOException {
+        return unneededFiles(needed).stream().filter(this::isExpired).toList();
+    }
+
+    /** Deletes the blobs that no image in the cluster state and no recent push needs. */
+    public synchronized void collectGarbage(Set<String> needed) throws IOException {
+        recordNeeded(needed);
+        for (Path file : garbage(needed)) {
+            boolean unused = tryCloseIdleWriter(digestOf(file));
+            if (unused) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    /** Includes every partial file, because its name is not a digest. */
+    private List<Path> unneededFiles(Set<String> needed) throws IOException {
+        return files().stream().filter(file -> !needed.contains(name(file))).toList();
+    }
+
+    private List<Path> files() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+
+    private boolean isExpired(Path file) {
+        Duration retention = recorded.contains(name(file)) ? BlobLimits.HOLD_DURATION : BlobLimits.ABANDONED_RETENTION;
         try {
             return Files.getLastModifiedTime(file).toInstant().plus(retention).isBefore(clock.instant());
         } catch (IOException _) {
@@ -268,6 +292,10 @@ public final class BlobStore {
 
     private Path partial(String digest) {
         return file(digest).resolveSibling(digest + PARTIAL);
+    }
+
+    private static String digestOf(Path file) {
+        return name(file).replace(PARTIAL, "");
     }
 
     private static String name(Path file) {

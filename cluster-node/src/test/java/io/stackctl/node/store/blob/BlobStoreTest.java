@@ -93,7 +93,7 @@ class BlobStoreTest {
     }
 
     @Test
-    void theBlobOfARemovedImageGoesUnlessAPushHoldsIt() throws Exception {
+    void theBlobOfARemovedImageIsDeletedUnlessAPushHoldsIt() throws Exception {
         write(0, CONTENT);
         now = now.plus(Duration.ofDays(2));
         store.collectGarbage(Set.of(DIGEST));
@@ -107,7 +107,7 @@ class BlobStoreTest {
     }
 
     @Test
-    void theRemainsOfAPushAreKeptForADay() throws Exception {
+    void theBlobsOfAnUnfinishedPushAreKeptForADay() throws Exception {
         write(0, CONTENT);
         store.write("0".repeat(64), 0, 0).close();
         now = now.plus(Duration.ofHours(23));
@@ -116,5 +116,17 @@ class BlobStoreTest {
         now = now.plus(Duration.ofHours(2));
         store.collectGarbage(Set.of());
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void listingGarbageDoesNotShortenTheRetentionOfABlob() throws Exception {
+        write(0, CONTENT);
+        now = now.plus(BlobLimits.HOLD_DURATION).plusSeconds(1);
+        assertThat(store.garbage(Set.of(DIGEST))).isEmpty();
+        assertThat(store.garbage(Set.of())).isEmpty();
+
+        store.recordNeeded(Set.of(DIGEST));
+
+        assertThat(store.garbage(Set.of())).containsExactly(directory.resolve(DIGEST));
     }
 }
