@@ -21,6 +21,22 @@ public record PlannedRestore(String volume, Restore restore) {
         return restore.to().orElseThrow();
     }
 
+    /** A new copy replaces no existing one, so its source node is its target node. */
+    PlannedRestore asNewCopy() {
+        return new PlannedRestore(
+                volume,
+                new Restore(
+                        restore.repository(),
+                        restore.snapshot(),
+                        restore.directory(),
+                        restore.copy(),
+                        restore.hostname(),
+                        node(),
+                        restore.to(),
+                        0,
+                        ""));
+    }
+
     boolean isOfSameCopy(Restore other) {
         return restore.from().equals(other.from()) || restore.copy().equals(other.copy());
     }

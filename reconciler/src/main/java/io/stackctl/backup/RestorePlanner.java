@@ -4,6 +4,7 @@ import io.stackctl.backup.SnapshotMatcher.Match;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.LocalVolume.Restore;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -11,13 +12,13 @@ import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /** Plans {@code backup restore}: which snapshot replaces which volume copy, on which node. */
 public final class RestorePlanner {
@@ -32,6 +33,17 @@ public final class RestorePlanner {
 
     /** The result of planning. Every restore in it has a target node. */
     public record Plan(List<PlannedRestore> restores, List<String> warnings) {}
+
+    /** Maps names in the backup to names in the cluster. Both prefixes are empty without {@code --as}. */
+    private record Renaming(String oldPrefix, String newPrefix) {
+        /** Returns empty for a name without the old prefix. */
+        Optional<String> apply(String name) {
+            if (!name.startsWith(oldPrefix)) {
+                return Optional.empty();
+            }
+            return Optional.of(newPrefix + name.substring(oldPrefix.length()));
+        }
+    }
 
     private final ClusterState state;
     private final Options options;
@@ -57,7 +69,7 @@ public final class RestorePlanner {
     }
 
     private Plan plan(List<BackupSnapshot> snapshots) throws RestoreRefusal {
-        var targetSnapshots = snapshots.stream()
+        List<BackupSnapshot> targetSnapshots = snapshots.stream()
                 .filter(snapshot -> snapshot.kind() == Kind.VOLUME && snapshot.matches(options.target()))
                 .sorted(BackupSnapshot.OLDEST_FIRST)
                 .toList();
@@ -65,89 +77,126 @@ public final class RestorePlanner {
             throw new RestoreRefusal("no matching backup has a volume of " + options.target()
                     + "; see `stackctl backup ls`, and read a dump with `stackctl backup export`");
         }
-        var rename = renaming(targetSnapshots.getLast());
-        var available = new SnapshotMatcher(state).newestMatches(snapshots, rename);
-        var names = volumesToRestore(targetSnapshots, rename, available);
-        var matches = available.stream()
-                .filter(match -> names.contains(match.planned().volume()) && hasDestination(match))
-                .toList();
+        Renaming renaming = renaming(targetSnapshots.getLast());
+        List<Match> available = new SnapshotMatcher(state).newestMatches(snapshots, renaming::apply);
+        SortedSet<String> volumes = selectTargetVolumes(targetSnapshots, renaming);
+        addVolumesLostWithSameNode(volumes, available);
+        volumes.addAll(volumesBackedUpWith(volumes));
+        List<Match> matches = selectCopies(volumes, available);
         if (matches.isEmpty()) {
             throw new RestoreRefusal("nothing can be restored: " + String.join("; ", warnings));
         }
-        var restores = place(matches);
-        warnAboutIncompleteRestores(restores, options.asStack().orElse(options.target()));
+        List<PlannedRestore> restores = place(matches);
+        warnAboutIncompleteRestores(restores);
         return new Plan(restores, List.copyOf(warnings));
     }
 
-    private Function<String, Optional<String>> renaming(BackupSnapshot newest) throws RestoreRefusal {
+    private Renaming renaming(BackupSnapshot newest) throws RestoreRefusal {
         if (options.asStack().isEmpty()) {
-            return Optional::of;
+            return new Renaming("", "");
         }
-        var prefix = newest.stacks().stream()
+        String prefix = newest.stacks().stream()
                 .map(stack -> stack + "_")
                 .filter((options.target() + "_")::startsWith)
                 .max(Comparator.comparingInt(String::length))
                 .orElseThrow(() ->
                         new RestoreRefusal(options.target() + " is not named after a stack, so --as cannot rename it"));
-        return name -> Optional.of(name)
-                .filter(_ -> name.startsWith(prefix))
-                .map(_ -> options.asStack().orElseThrow() + "_" + name.substring(prefix.length()));
+        return new Renaming(prefix, options.asStack().get() + "_");
     }
 
-    /**
-     * The target's volumes, the volumes that must be restored to the same point in time, and those that were lost with
-     * the same node.
-     */
-    private SortedSet<String> volumesToRestore(
-            List<BackupSnapshot> targetSnapshots, Function<String, Optional<String>> rename, List<Match> available) {
-        var saved = new TreeSet<String>();
-        targetSnapshots.forEach(snapshot -> snapshot.subjects().forEach(subject -> saved.add(subject.name())));
-        if (saved.contains(options.target())
-                && !targetSnapshots.getLast().stacks().contains(options.target())) {
-            saved.retainAll(
-                    rename.apply(options.target())
-                                    .filter(name -> sources.stream()
-                                            .anyMatch(source -> source.names().contains(name)))
-                                    .isPresent()
-                            ? List.of(options.target())
-                            : targetSnapshots.getLast().subjects().stream()
-                                    .map(Subject::name)
-                                    .toList());
-        }
-        var names = new TreeSet<String>();
-        saved.forEach(name -> rename.apply(name)
-                .ifPresentOrElse(
-                        names::add,
-                        () -> warnings.add(
-                                "volume " + name + " is not restored, because it is not named after its stack")));
-        if (!options.exact() && names.stream().anyMatch(backupSources::includes)) {
-            names.removeIf(name -> !backupSources.includes(name)
-                    && !rename.apply(options.target()).equals(Optional.of(name)));
-        }
-        for (var match : available) {
-            var planned = match.planned();
-            if (names.contains(planned.volume())
-                    && match.replacesExistingCopy()
-                    && isLost(planned.restore().from())) {
-                VolumeOperations.group(
-                                state, planned.volume(), planned.restore().from())
-                        .stream()
-                        .filter(volume -> volume.nodes().size() == 1)
-                        .forEach(volume -> names.add(volume.name()));
+    /** Returns the target's volumes by their names in the cluster, and warns about those that cannot be renamed. */
+    private SortedSet<String> selectTargetVolumes(List<BackupSnapshot> targetSnapshots, Renaming renaming) {
+        Optional<String> renamedTarget = renaming.apply(options.target());
+        SortedSet<String> volumes = new TreeSet<>();
+        for (String saved : savedVolumesOfTarget(targetSnapshots, renamedTarget)) {
+            Optional<String> renamed = renaming.apply(saved);
+            if (renamed.isPresent()) {
+                volumes.add(renamed.get());
+            } else {
+                warnings.add("volume " + saved + " is not restored, because it is not named after its stack");
             }
         }
-        sources.stream()
-                .filter(source -> !Collections.disjoint(source.names(), names))
-                .toList()
-                .forEach(source -> names.addAll(source.names()));
-        return names;
+        boolean targetInUse = volumes.stream().anyMatch(backupSources::includes);
+        if (targetInUse && !options.exact()) {
+            // Leave out the volumes that are no longer mounted or backed up, unless the user named one.
+            volumes.removeIf(name -> !backupSources.includes(name) && !renamedTarget.equals(Optional.of(name)));
+        }
+        return volumes;
+    }
+
+    private Collection<String> savedVolumesOfTarget(
+            List<BackupSnapshot> targetSnapshots, Optional<String> renamedTarget) {
+        BackupSnapshot newest = targetSnapshots.getLast();
+        SortedSet<String> saved = new TreeSet<>();
+        targetSnapshots.forEach(snapshot -> saved.addAll(volumesIn(snapshot)));
+        boolean targetIsVolume =
+                saved.contains(options.target()) && !newest.stacks().contains(options.target());
+        if (!targetIsVolume) {
+            return saved;
+        }
+        if (renamedTarget.isPresent() && isBackedUpNow(renamedTarget.get())) {
+            return List.of(options.target());
+        }
+        // No current service shows which volumes belong with this one, so the snapshot decides.
+        return volumesIn(newest);
+    }
+
+    private static List<String> volumesIn(BackupSnapshot snapshot) {
+        return snapshot.subjects().stream().map(Subject::name).toList();
+    }
+
+    private boolean isBackedUpNow(String volume) {
+        return sources.stream().anyMatch(source -> source.names().contains(volume));
+    }
+
+    /** Adds the volumes that must share a node with a lost copy, and had their only copy on that node. */
+    private void addVolumesLostWithSameNode(SortedSet<String> volumes, List<Match> available) {
+        for (Match match : available) {
+            String name = match.planned().volume();
+            NodeId from = match.planned().restore().from();
+            boolean replacesLostCopy = match.replacesExistingCopy() && isLost(from);
+            if (!volumes.contains(name) || !replacesLostCopy) {
+                continue;
+            }
+            for (LocalVolume colocated : VolumeOperations.group(state, name, from)) {
+                if (colocated.nodes().size() == 1) {
+                    volumes.add(colocated.name());
+                }
+            }
+        }
+    }
+
+    /** Volumes that go into one snapshot must be restored to the same point in time. */
+    private List<String> volumesBackedUpWith(SortedSet<String> volumes) {
+        return sources.stream()
+                .filter(source -> !Collections.disjoint(source.names(), volumes))
+                .flatMap(source -> source.names().stream())
+                .toList();
     }
 
     private boolean isLost(NodeId id) {
-        return state.nodes()
-                .get(id)
-                .filter(node -> node.status().state() != Node.State.DOWN)
-                .isEmpty();
+        Optional<Node> node = state.nodes().get(id);
+        return node.isEmpty() || node.get().status().state() == Node.State.DOWN;
+    }
+
+    /** Returns the volumes' copies that have a destination, and warns about the others. */
+    private List<Match> selectCopies(SortedSet<String> volumes, List<Match> available) {
+        List<Match> selected = new ArrayList<>();
+        for (Match match : available) {
+            String name = match.planned().volume();
+            if (!volumes.contains(name)) {
+                continue;
+            }
+            if (hasDestination(match)) {
+                selected.add(match);
+            } else {
+                String hostname = match.planned().restore().hostname();
+                warnings.add("the copy of volume " + name + " from node " + hostname
+                        + " is not restored, because no task would use it; to restore it, add --from " + hostname
+                        + " --node NODE");
+            }
+        }
+        return selected;
     }
 
     /**
@@ -155,131 +204,131 @@ public final class RestorePlanner {
      * the user selects it and names a target node.
      */
     private boolean hasDestination(Match match) {
-        var name = match.planned().volume();
-        var restore = match.planned().restore();
-        boolean perNode =
-                users.isGlobal(name) && VolumeCopy.replica(restore.copy()).isEmpty();
-        if ((options.exact() && options.node().isPresent())
-                || (perNode
-                        ? match.replacesExistingCopy() && !isLost(restore.from())
-                        : match.replacesExistingCopy()
-                                || VolumeCopy.volume(state, name).nodes().isEmpty())) {
+        if (options.exact() && options.node().isPresent()) {
             return true;
         }
-        warnings.add("the copy of volume " + name + " from node " + restore.hostname()
-                + " is not restored, because no task would use it; to restore it, add --from " + restore.hostname()
-                + " --node NODE");
-        return false;
+        String name = match.planned().volume();
+        Restore restore = match.planned().restore();
+        boolean belongsToNode =
+                users.isGlobal(name) && VolumeCopy.replica(restore.copy()).isEmpty();
+        if (belongsToNode) {
+            return match.replacesExistingCopy() && !isLost(restore.from());
+        }
+        return match.replacesExistingCopy()
+                || VolumeCopy.volume(state, name).nodes().isEmpty();
     }
 
     private List<PlannedRestore> place(List<Match> matches) throws RestoreRefusal {
-        var unplaced = matches.stream().map(Match::planned).toList();
-        var added = matches.stream()
+        List<PlannedRestore> unplaced = matches.stream().map(Match::planned).toList();
+        List<PlannedRestore> newCopies = matches.stream()
                 .filter(match -> !match.replacesExistingCopy())
                 .map(Match::planned)
                 .toList();
         var placement = new RestorePlacement(state, unplaced);
         var placed = new ArrayList<PlannedRestore>();
-        for (var group : RestorePlacement.groups(state, unplaced)) {
-            var from = group.getFirst().restore().from();
-            boolean sourceCopyExists = !added.containsAll(group) && !isLost(from);
-            var node = options.node().isPresent()
-                    ? options.node().get()
-                    : sourceCopyExists ? from : placement.choose(group);
-            if (!sourceCopyExists || !node.equals(from)) {
-                checkRelocation(placement, group, node, sourceCopyExists);
-            }
-            var targets = placement.assign(group, node);
+        for (List<PlannedRestore> group : RestorePlacement.groups(state, unplaced)) {
+            boolean sourceCopyExists = !newCopies.containsAll(group)
+                    && !isLost(group.getFirst().restore().from());
+            List<PlannedRestore> assigned = placement.assign(group, chooseNode(placement, group, sourceCopyExists));
             for (int index = 0; index < group.size(); index++) {
-                var planned = targets.get(index);
-                var restore = planned.restore();
-                // A new copy replaces no existing copy, so set its source node to the target node.
-                placed.add(
-                        added.contains(group.get(index))
-                                ? new PlannedRestore(
-                                        planned.volume(),
-                                        new Restore(
-                                                restore.repository(),
-                                                restore.snapshot(),
-                                                restore.directory(),
-                                                restore.copy(),
-                                                restore.hostname(),
-                                                node,
-                                                restore.to(),
-                                                0,
-                                                ""))
-                                : planned);
+                PlannedRestore planned = assigned.get(index);
+                placed.add(newCopies.contains(group.get(index)) ? planned.asNewCopy() : planned);
             }
         }
-        if (placed.stream()
-                        .map(planned -> new VolumeCopy(planned.volume(), planned.node()))
-                        .distinct()
-                        .count()
-                < placed.size()) {
+        long destinations = placed.stream()
+                .map(planned -> new VolumeCopy(planned.volume(), planned.node()))
+                .distinct()
+                .count();
+        if (destinations < placed.size()) {
             throw new RestoreRefusal(
                     "one node cannot hold several copies of a volume; select one copy with --from NODE");
         }
         return placed;
     }
 
-    private void checkRelocation(
-            RestorePlacement placement, List<PlannedRestore> group, NodeId id, boolean sourceCopyExists)
+    private NodeId chooseNode(RestorePlacement placement, List<PlannedRestore> group, boolean sourceCopyExists)
             throws RestoreRefusal {
-        var hostname = VolumeReasons.name(state, id);
-        var node = state.nodes()
+        NodeId from = group.getFirst().restore().from();
+        Optional<NodeId> requested = options.node();
+        if (sourceCopyExists && (requested.isEmpty() || requested.get().equals(from))) {
+            return from;
+        }
+        NodeId node = requested.isPresent() ? requested.get() : placement.choose(group);
+        checkNewNode(placement, group, node);
+        checkVolumesLeftBehind(group, sourceCopyExists);
+        return node;
+    }
+
+    private void checkNewNode(RestorePlacement placement, List<PlannedRestore> group, NodeId id) throws RestoreRefusal {
+        String hostname = VolumeReasons.name(state, id);
+        Node node = state.nodes()
                 .get(id)
                 .filter(Node::takesNewTasks)
                 .orElseThrow(() -> new RestoreRefusal("node " + hostname + " is not ready and active"));
-        var obstacle = placement
-                .conflictingVolume(group, id)
-                .map(name -> "node " + hostname + " has another copy of volume " + name
-                        + "; choose another node, or select one copy with --from NODE");
-        if (obstacle.isPresent()) {
-            throw new RestoreRefusal(obstacle.get());
+        Optional<String> conflictingVolume = placement.conflictingVolume(group, id);
+        if (conflictingVolume.isPresent()) {
+            throw new RestoreRefusal("node " + hostname + " has another copy of volume " + conflictingVolume.get()
+                    + "; choose another node, or select one copy with --from NODE");
         }
-        placement
-                .serviceExcludingNode(group, node)
-                .ifPresent(service -> warnings.add("the placement constraints of service " + service + " exclude node "
-                        + hostname + "; its tasks wait until you change them"));
-        for (var planned : group) {
-            for (var other : VolumeOperations.group(
+        Optional<String> excludingService = placement.serviceExcludingNode(group, node);
+        if (excludingService.isPresent()) {
+            warnings.add("the placement constraints of service " + excludingService.get() + " exclude node " + hostname
+                    + "; its tasks wait until you change them");
+        }
+    }
+
+    /** Refuses to separate volumes that must share a node, and only warns if the source copy is lost. */
+    private void checkVolumesLeftBehind(List<PlannedRestore> group, boolean sourceCopyExists) throws RestoreRefusal {
+        for (PlannedRestore planned : group) {
+            for (LocalVolume other : VolumeOperations.group(
                     state, planned.volume(), planned.restore().from())) {
-                if (group.stream().noneMatch(restored -> restored.volume().equals(other.name()))) {
-                    var problem = "volume " + other.name() + " must be on the same node as " + planned.volume()
-                            + ", but is not restored; ";
-                    if (sourceCopyExists) {
-                        throw new RestoreRefusal(
-                                problem + "restore without --node, and then " + VolumeReasons.move(planned.volume()));
-                    }
-                    warnings.add(problem + "its tasks wait until you " + VolumeReasons.lost(other.name()));
+                if (includesVolume(group, other.name())) {
+                    continue;
+                }
+                String problem = "volume " + other.name() + " must be on the same node as " + planned.volume()
+                        + ", but is not restored; ";
+                if (sourceCopyExists) {
+                    throw new RestoreRefusal(
+                            problem + "restore without --node, and then " + VolumeReasons.move(planned.volume()));
+                }
+                warnings.add(problem + "its tasks wait until you " + VolumeReasons.lost(other.name()));
+            }
+        }
+    }
+
+    private void warnAboutIncompleteRestores(List<PlannedRestore> all) {
+        for (BackupSource source : sources) {
+            NodeId node = source.node().orElseThrow();
+            List<PlannedRestore> restores = all.stream()
+                    .filter(planned -> source.names().contains(planned.volume()))
+                    .filter(planned -> planned.restore().from().equals(node))
+                    .toList();
+            if (restores.isEmpty() && !isInStackRestoredInPlace(source)) {
+                continue;
+            }
+            long snapshots = restores.stream()
+                    .map(planned -> planned.restore().snapshot())
+                    .distinct()
+                    .count();
+            if (snapshots > 1) {
+                warnings.add(
+                        "volumes " + String.join(", ", source.names()) + " come from backups taken at different times");
+            }
+            for (String name : source.names()) {
+                if (!includesVolume(restores, name)) {
+                    warnings.add("volume " + name + " on node " + VolumeReasons.name(state, node)
+                            + " has no matching backup, and stays as it is");
                 }
             }
         }
     }
 
-    private void warnAboutIncompleteRestores(List<PlannedRestore> restores, String stack) {
-        for (var source : sources) {
-            var sourceRestores = restores.stream()
-                    .filter(planned -> source.names().contains(planned.volume())
-                            && source.node()
-                                    .equals(Optional.of(planned.restore().from())))
-                    .toList();
-            if (sourceRestores.stream()
-                            .map(planned -> planned.restore().snapshot())
-                            .distinct()
-                            .count()
-                    > 1) {
-                warnings.add(
-                        "volumes " + String.join(", ", source.names()) + " come from backups taken at different times");
-            }
-            if (!sourceRestores.isEmpty() || (source.stacks().contains(stack) && stack.equals(options.target()))) {
-                source.names().stream()
-                        .filter(name -> sourceRestores.stream()
-                                .noneMatch(planned -> planned.volume().equals(name)))
-                        .forEach(name -> warnings.add("volume " + name + " on node "
-                                + VolumeReasons.name(state, source.node().orElseThrow())
-                                + " has no matching backup, and stays as it is"));
-            }
-        }
+    private boolean isInStackRestoredInPlace(BackupSource source) {
+        String destination = options.asStack().orElse(options.target());
+        return destination.equals(options.target()) && source.stacks().contains(destination);
+    }
+
+    private static boolean includesVolume(List<PlannedRestore> restores, String volume) {
+        return restores.stream().anyMatch(planned -> planned.volume().equals(volume));
     }
 }

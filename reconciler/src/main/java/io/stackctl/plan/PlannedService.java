@@ -22,6 +22,10 @@ record PlannedService(Optional<Service> before, Optional<ServiceSpec> liveSpec, 
         return new PlannedService(Optional.of(live), Optional.of(state.spec(live)), after, spec);
     }
 
+    boolean isNew() {
+        return before.isEmpty();
+    }
+
     /** Whether the service gets a different spec version. */
     boolean changesVersion() {
         return before.isEmpty() || !before.get().version().equals(after.version());

@@ -2,12 +2,15 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.volume.VolumeReasons;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -16,47 +19,79 @@ import java.util.TreeSet;
  * nodes or on another node.
  */
 final class WritableUploadLosses {
+    /** An upload at {@code path} that a volume replaces, and the nodes on which tasks have a copy of it. */
+    private record ReplacedUpload(String service, String path, String volume, SortedSet<NodeId> nodes) {}
+
     private WritableUploadLosses() {}
 
     static List<DataLoss> of(ClusterState state, List<PlannedService> planned) {
-        var candidates = new ArrayList<DataLoss>();
-        var nodesOfVolume = new TreeMap<String, TreeSet<NodeId>>();
-        for (var service : planned) {
-            for (var mount : ArchiveConfigs.projectVolumes(service.spec().container())) {
-                var nodes = service.before().stream()
-                        .filter(_ -> !service.spec().mode().onEachNode())
-                        .flatMap(live -> state.tasks().of(live.id()).values())
-                        .filter(task -> task.staying() && hasCopy(state, task, mount.target()))
-                        .flatMap(task -> task.node().stream())
-                        .toList();
+        List<ReplacedUpload> uploads = replacedUploads(state, planned);
+        List<DataLoss> losses = new ArrayList<>();
+        for (ReplacedUpload upload : uploads) {
+            if (nodesWithDataFor(state, upload.volume(), uploads).size() > 1) {
+                losses.add(loss(state, upload));
+            }
+        }
+        return losses;
+    }
+
+    private static List<ReplacedUpload> replacedUploads(ClusterState state, List<PlannedService> planned) {
+        List<ReplacedUpload> uploads = new ArrayList<>();
+        for (PlannedService service : planned) {
+            ServiceSpec spec = service.spec();
+            // A global service gets a volume on each node, so it loses nothing.
+            if (service.isNew() || spec.mode().onEachNode()) {
+                continue;
+            }
+            for (MountSpec.Volume mount : ArchiveConfigs.projectVolumes(spec.container())) {
+                SortedSet<NodeId> nodes =
+                        nodesWithWritableCopy(state, service.before().orElseThrow(), mount.target());
                 if (!nodes.isEmpty()) {
-                    var volume = mount.name().orElseThrow();
-                    var volumeNodes = nodesOfVolume.computeIfAbsent(volume, _ -> new TreeSet<>());
-                    volumeNodes.addAll(nodes);
-                    state.volumes().get(volume).ifPresent(located -> volumeNodes.addAll(located.nodes()));
-                    var name = service.spec().name();
-                    candidates.add(new DataLoss(
-                            DataLoss.Kind.DISCARDED,
-                            name,
-                            mount.target(),
-                            volume,
-                            nodes.stream()
-                                    .map(node -> VolumeReasons.name(state, node))
-                                    .distinct()
-                                    .sorted()
-                                    .toList(),
-                            "volume " + volume
-                                    + " replaces the tasks' own copies, and receives only the writes on its node",
-                            "stackctl cp " + name + ".SLOT:" + mount.target() + " DIRECTORY"));
+                    uploads.add(new ReplacedUpload(
+                            spec.name(), mount.target(), mount.name().orElseThrow(), nodes));
                 }
             }
         }
-        candidates.removeIf(loss ->
-                nodesOfVolume.getOrDefault(loss.volume(), new TreeSet<>()).size() < 2);
-        return candidates;
+        return uploads;
     }
 
-    private static boolean hasCopy(ClusterState state, Task task, String target) {
-        return ArchiveConfigs.hasWritableCopy(state.spec(task.spec()).container(), target);
+    private static SortedSet<NodeId> nodesWithWritableCopy(ClusterState state, Service service, String path) {
+        var nodes = new TreeSet<NodeId>();
+        for (Task task : state.tasks().of(service.id())) {
+            if (task.staying()
+                    && ArchiveConfigs.hasWritableCopy(state.spec(task.spec()).container(), path)) {
+                task.node().ifPresent(nodes::add);
+            }
+        }
+        return nodes;
+    }
+
+    /** The nodes of the volume itself, and of every service's upload that it replaces. */
+    private static SortedSet<NodeId> nodesWithDataFor(ClusterState state, String volume, List<ReplacedUpload> uploads) {
+        var nodes = new TreeSet<NodeId>();
+        state.volumes().get(volume).ifPresent(recorded -> nodes.addAll(recorded.nodes()));
+        for (ReplacedUpload upload : uploads) {
+            if (upload.volume().equals(volume)) {
+                nodes.addAll(upload.nodes());
+            }
+        }
+        return nodes;
+    }
+
+    private static DataLoss loss(ClusterState state, ReplacedUpload upload) {
+        List<String> hostnames = upload.nodes().stream()
+                .map(node -> VolumeReasons.name(state, node))
+                .distinct()
+                .sorted()
+                .toList();
+        return new DataLoss(
+                DataLoss.Kind.DISCARDED,
+                upload.service(),
+                upload.path(),
+                upload.volume(),
+                hostnames,
+                "volume " + upload.volume()
+                        + " replaces the tasks' own copies, and receives only the writes on its node",
+                "stackctl cp " + upload.service() + ".SLOT:" + upload.path() + " DIRECTORY");
     }
 }

@@ -27,10 +27,11 @@ final class VolumeIndex {
         return users;
     }
 
+    /** The service of that name, unless it is being removed. */
     Optional<Service> service(String name) {
         if (services == null) {
             services = new TreeMap<>();
-            for (var service : state.services()) {
+            for (Service service : state.services()) {
                 if (!service.removing()) {
                     services.put(service.name(), service);
                 }
@@ -41,11 +42,14 @@ final class VolumeIndex {
 
     /** Whether the service exists, and is not waiting to be pruned. */
     boolean isRetained(String name) {
-        return service(name)
-                .filter(service -> Release.of(state, service)
-                        .filter(release -> release.key(service.id()).isEmpty())
-                        .isEmpty())
-                .isPresent();
+        Optional<Service> service = service(name);
+        return service.isPresent() && !isAwaitingPrune(service.get());
+    }
+
+    /** Whether a release is in progress that no longer includes the service. */
+    private boolean isAwaitingPrune(Service service) {
+        Optional<Release> release = Release.of(state, service);
+        return release.isPresent() && release.get().key(service.id()).isEmpty();
     }
 
     /**

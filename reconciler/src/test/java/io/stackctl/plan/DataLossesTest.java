@@ -22,7 +22,7 @@ class DataLossesTest {
     private final Deploys deploys = new Deploys("node-a");
 
     @Test
-    void aRenamedVolumeIsNamedWithTheCommandThatCopiesItsData() {
+    void aRenamedVolumeIsReportedWithTheCommandThatCopiesItsData() {
         running(stack(service("db", DATA)), "data");
 
         assertThat(losses(stack(service("db", volume("pgdata", "/data/")))))
@@ -43,7 +43,7 @@ class DataLossesTest {
     }
 
     @Test
-    void aMountThatMovesOrShowsAnotherDirectoryIsNamed() {
+    void aMountThatMovesOrShowsAnotherDirectoryIsReported() {
         running(stack(service("db", DATA)), "data");
 
         assertThat(losses(stack(service("db", volume("data", "/date")))))
@@ -105,7 +105,7 @@ class DataLossesTest {
     }
 
     @Test
-    void aVolumeOfARemovedStackIsNamedWhenItsServiceReturnsWithoutIt() {
+    void aVolumeOfARemovedStackIsReportedWhenItsServiceReturnsWithoutIt() {
         deploys.change(new Change.PutVolume(located("data").with(new LocalVolume.Claim("demo_db", 1), NODE)));
 
         assertThat(losses(stack(service("db", DATA)))).isEmpty();
@@ -131,7 +131,7 @@ class DataLossesTest {
     }
 
     @Test
-    void aVolumeOfAnotherStackIsNotNamed() {
+    void aVolumeOfAnotherStackIsNotReported() {
         deploys.change(new Change.PutVolume(located("data")
                 .with(new LocalVolume.Claim("demo_x_db", 1), NODE)
                 .ownedBy("demo_x")));
@@ -140,7 +140,7 @@ class DataLossesTest {
     }
 
     @Test
-    void aRollbackNamesWhatWasWrittenSinceTheVolumeChanged() {
+    void aRollbackReportsTheDataWrittenSinceTheVolumeChanged() {
         running(stack(service("db", DATA)), "data");
         running(stack(service("db", volume("pgdata", "/data"))), "pgdata");
 
