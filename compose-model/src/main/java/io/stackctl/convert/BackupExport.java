@@ -6,6 +6,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.backup.BackupPolicy;
+import io.stackctl.spec.backup.PolicyLabel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,17 +56,15 @@ final class BackupExport {
 
     /** Returns the {@code x-backup} value that produces exactly this label value, or empty if there is none. */
     private static Optional<JsonNode> toExtensionValue(String label) {
-        if (label.equals(BackupPolicy.OFF)) {
-            return Optional.of(JsonNodeFactory.instance.booleanNode(false));
-        }
-        try {
-            return Optional.of(BackupPolicy.parse(label))
-                    .filter(policy ->
-                            policy.text().equals(label) && policy.command().isEmpty())
-                    .map(BackupExport::mapping);
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
+        return switch (PolicyLabel.parseForVolume(label)) {
+            case PolicyLabel.Off _ -> Optional.of(JsonNodeFactory.instance.booleanNode(false));
+            case PolicyLabel.Invalid _ -> Optional.empty();
+            case PolicyLabel.Valid(BackupPolicy policy) -> {
+                boolean roundTrips =
+                        policy.text().equals(label) && policy.command().isEmpty();
+                yield roundTrips ? Optional.of(mapping(policy)) : Optional.empty();
+            }
+        };
     }
 
     private static JsonNode mapping(BackupPolicy policy) {

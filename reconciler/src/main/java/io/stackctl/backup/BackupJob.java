@@ -13,19 +13,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A backup source together with the repository that it is backed up to.
  *
  * @param repository the repository's name; empty if the policy names no repository and the cluster has no writable
  *     repository
- * @param policies the backup policies, which all apply; empty if the source is backed up to this repository only on
- *     request
+ * @param policies the backup policies, which all apply
  */
 public record BackupJob(BackupSource source, String repository, List<BackupPolicy> policies) {
+    private static final String NO_REPOSITORY = "";
+
     private static final BackupPolicy CLUSTER_POLICY = BackupPolicy.parse(
             "schedule=@hourly; keep-last=10; keep-hourly=24; keep-daily=14; keep-weekly=8; keep-monthly=12");
 
@@ -39,27 +40,7 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
                 .toList();
         var jobs = new ArrayList<BackupJob>();
         for (var source : new BackupSources(state).all()) {
-            var policies = new TreeMap<String, List<BackupPolicy>>();
-            writable.forEach(repository -> policies.put(
-                    repository.name(),
-                    new ArrayList<>(
-                            repository
-                                    .defaultPolicy()
-                                    .filter(_ -> source.policies().isEmpty())
-                                    .map(BackupPolicy::parse)
-                                    .stream()
-                                    .toList())));
-            for (var policy : source.policies()) {
-                policy.repository()
-                        .map(Stream::of)
-                        .orElseGet(() -> writable.isEmpty()
-                                ? Stream.of("")
-                                : writable.stream().map(BackupRepository::name))
-                        .forEach(name -> policies.computeIfAbsent(name, _ -> new ArrayList<>())
-                                .add(policy));
-            }
-            policies.forEach(
-                    (repository, applicable) -> jobs.add(new BackupJob(source, repository, List.copyOf(applicable))));
+            jobs.addAll(ofSource(source, writable));
         }
         for (var repository : writable) {
             jobs.add(onLeader(Kind.CLUSTER, repository, CLUSTER_POLICY));
@@ -70,12 +51,41 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
         return jobs;
     }
 
+    /** One job for each writable repository, and for each missing repository that the source's labels need. */
+    private static List<BackupJob> ofSource(BackupSource source, List<BackupRepository> writable) {
+        SortedMap<String, List<BackupPolicy>> byRepository = new TreeMap<>();
+        for (BackupRepository repository : writable) {
+            List<BackupPolicy> policies = new ArrayList<>();
+            if (source.usesDefaultPolicy()) {
+                repository.defaultPolicy().map(BackupPolicy::parse).ifPresent(policies::add);
+            }
+            byRepository.put(repository.name(), policies);
+        }
+        List<String> everyRepository = writable.isEmpty() ? List.of(NO_REPOSITORY) : List.copyOf(byRepository.keySet());
+        for (BackupPolicy policy : source.policies()) {
+            for (String name : policy.repository().map(List::of).orElse(everyRepository)) {
+                byRepository.computeIfAbsent(name, _ -> new ArrayList<>()).add(policy);
+            }
+        }
+        if (writable.isEmpty() && source.hasInvalidLabel()) {
+            byRepository.putIfAbsent(NO_REPOSITORY, List.of());
+        }
+        List<BackupJob> jobs = new ArrayList<>();
+        byRepository.forEach((name, policies) -> jobs.add(new BackupJob(source, name, List.copyOf(policies))));
+        return jobs;
+    }
+
     private static BackupJob onLeader(Kind kind, BackupRepository repository, BackupPolicy policy) {
         return new BackupJob(
                 new BackupSource(
-                        List.of(Subject.of(kind)), Optional.empty(), List.of(), List.of(policy), "", Optional.empty()),
+                        List.of(Subject.of(kind)), Optional.empty(), List.of(), List.of(), "", Optional.empty()),
                 repository.name(),
                 List.of(policy));
+    }
+
+    /** Whether the job runs without a request. A job with an invalid label does, so that its failure is reported. */
+    public boolean isScheduled() {
+        return !policies.isEmpty() || source.hasInvalidLabel();
     }
 
     public String key() {
@@ -110,6 +120,9 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
     }
 
     String schedule() {
+        if (source.hasInvalidLabel()) {
+            return "invalid";
+        }
         return policies.stream()
                 .map(policy -> policy.schedule()
                         + (policy.timezone().equals(Schedule.DEFAULT_ZONE) ? "" : " " + policy.timezone()))

@@ -6,6 +6,7 @@ import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.spec.backup.BackupSettings;
 import io.stackctl.template.TerminalText;
 import io.stackctl.volume.VolumeMount;
 import java.time.Duration;
@@ -36,6 +37,17 @@ public final class BackupSchedule {
 
     private BackupSchedule() {}
 
+    /** Whether the cluster has a repository, a status or a backup label. Cheaper than finding the jobs. */
+    public static boolean isInUse(ClusterState state) {
+        return !state.backupRepositories().isEmpty()
+                || !state.backupStatuses().isEmpty()
+                || state.services()
+                        .values()
+                        .map(state::spec)
+                        .map(BackupSettings::of)
+                        .anyMatch(BackupSettings::hasLabels);
+    }
+
     /** Adds, updates and removes statuses. A large backlog takes several calls. */
     public static List<Change> updates(ClusterState state, List<BackupJob> jobs, Instant now) {
         var changes = new ArrayList<Change>();
@@ -63,7 +75,7 @@ public final class BackupSchedule {
         var lastSuccess = existing.flatMap(BackupStatus::lastSuccess);
         var due = existing.filter(status -> status.schedule().equals(job.schedule()))
                 .flatMap(BackupStatus::due)
-                .or(() -> subject.kind() == Kind.CLUSTER
+                .or(() -> subject.kind() == Kind.CLUSTER || job.source().hasInvalidLabel()
                         ? Optional.of(now)
                         : job.next(lastSuccess.orElse(now)).map(at -> at.isBefore(now) ? now : at));
         // A missing repository is reported without attempting a backup, as a failure with a count of 0.
@@ -82,9 +94,8 @@ public final class BackupSchedule {
     /** The jobs to run now, longest waiting first. A job that missed several scheduled times runs once. */
     public static List<BackupJob> due(ClusterState state, List<BackupJob> jobs, Instant now) {
         return jobs.stream()
-                .filter(job -> !job.policies().isEmpty()
-                        && job.repositoryProblem(state).isEmpty()
-                        && !awaitsData(state, job.source()))
+                .filter(job ->
+                        job.isScheduled() && job.repositoryProblem(state).isEmpty() && !awaitsData(state, job.source()))
                 .flatMap(job -> job.source().subjects().stream()
                         .flatMap(subject -> state
                                 .backupStatuses()

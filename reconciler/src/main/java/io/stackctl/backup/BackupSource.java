@@ -7,6 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.backup.BackupPolicy;
+import io.stackctl.spec.backup.PolicyLabel;
 import io.stackctl.volume.VolumeReasons;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,17 +18,40 @@ import java.util.Optional;
  *
  * @param node empty for work that the leader does, and for a dump without a running task
  * @param services sorted by name
- * @param policies the backup policies that the services declare
+ * @param labels the backup labels that apply to the source
  * @param container the container in which a dump's command runs; empty for other sources
- * @param obstacle why the source cannot be backed up now
+ * @param unavailable why the data cannot be read now
  */
 public record BackupSource(
         List<Subject> subjects,
         Optional<NodeId> node,
         List<ServiceSpec> services,
-        List<BackupPolicy> policies,
+        List<PolicyLabel> labels,
         String container,
-        Optional<String> obstacle) {
+        Optional<String> unavailable) {
+    public List<BackupPolicy> policies() {
+        return PolicyLabel.policies(labels);
+    }
+
+    public boolean hasInvalidLabel() {
+        return labels.stream().anyMatch(PolicyLabel.Invalid.class::isInstance);
+    }
+
+    /** Whether the repositories' default policies apply. They never stand in for an invalid label. */
+    public boolean usesDefaultPolicy() {
+        return policies().isEmpty() && !hasInvalidLabel();
+    }
+
+    /** Why the source cannot be backed up now. */
+    public Optional<String> obstacle() {
+        for (PolicyLabel label : labels) {
+            if (label instanceof PolicyLabel.Invalid(String error)) {
+                return Optional.of("its backup label is invalid: " + error);
+            }
+        }
+        return unavailable;
+    }
+
     public Kind kind() {
         return subjects.getFirst().kind();
     }

@@ -20,6 +20,7 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NewService;
 import io.stackctl.spec.backup.BackupPolicy;
+import io.stackctl.spec.backup.PolicyLabel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,6 +124,31 @@ class BackupScheduleTest {
         assertThat(expired(all)).isEmpty();
         assertThat(due(1).getFirst().source().obstacle())
                 .contains("its backup label is invalid: unknown option kep-last=9");
+    }
+
+    @Test
+    void anInvalidLabelHasNoPolicyAndIsAProblemUntilItIsRemoved() {
+        repository("offsite", Optional.empty());
+        deploy(Map.of("data", "schedule=@daily; command=pg_dump"));
+
+        BackupJob job = due(0).getFirst();
+        assertThat(job.policies()).isEmpty();
+        assertThat(job.source().labels()).containsExactly(new PolicyLabel.Invalid("a volume has no command"));
+        finish(0, job.source().obstacle());
+        assertThat(problems(0)).singleElement().asString().contains("its backup label is invalid");
+        assertThat(due(0)).isEmpty();
+
+        deploy(Map.of());
+        assertThat(problems(600)).isEmpty();
+        assertThat(due(600)).isEmpty();
+    }
+
+    @Test
+    void aDumpLabelWithoutACommandIsInvalid() {
+        assertThat(PolicyLabel.parseForDump("schedule=@daily"))
+                .isEqualTo(new PolicyLabel.Invalid("a dump needs a command"));
+        assertThat(PolicyLabel.parseForDump(BackupPolicy.OFF)).isInstanceOf(PolicyLabel.Invalid.class);
+        assertThat(PolicyLabel.parseForDump("schedule=@daily; command=a")).isInstanceOf(PolicyLabel.Valid.class);
     }
 
     @Test

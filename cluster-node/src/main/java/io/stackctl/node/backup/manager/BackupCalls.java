@@ -49,7 +49,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         var _ = OpenRepository.names(operation.state(), request.getRepository());
         var candidates = BackupJob.all(operation.state()).stream()
                 .filter(job -> request.getRepository().isEmpty()
-                        ? !job.policies().isEmpty() || job.source().policies().isEmpty()
+                        ? job.isScheduled() || job.source().usesDefaultPolicy()
                         : job.repository().equals(request.getRepository()))
                 .toList();
         if (candidates.stream().noneMatch(job -> job.source().kind() == Kind.CLUSTER)) {

@@ -8,7 +8,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cluster.BackupRepository;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.backup.BackupPolicy;
-import java.util.Optional;
+import io.stackctl.spec.backup.BackupSettings;
 
 /** The part of a deploy that concerns backups. */
 final class DeployBackups {
@@ -35,10 +35,7 @@ final class DeployBackups {
     static void warnOfMissingRepositories(CommandContext context, ClusterClient client, StackSpec stack)
             throws InterruptedException {
         var repositories = stack.services().stream()
-                .flatMap(service -> service.labels().entrySet().stream())
-                .filter(label -> label.getKey().equals(BackupPolicy.DUMP_LABEL)
-                        || label.getKey().startsWith(BackupPolicy.VOLUME_LABEL))
-                .flatMap(label -> policy(label.getValue()).stream())
+                .flatMap(service -> BackupSettings.of(service).policies().stream())
                 .map(BackupPolicy::repository)
                 .distinct()
                 .toList();
@@ -59,18 +56,6 @@ final class DeployBackups {
             }
         } catch (ClusterException failure) {
             context.printNotice("WARNING: x-backup may have no effect: " + failure.getMessage());
-        }
-    }
-
-    /**
-     * Parses a backup label. Returns empty for {@link BackupPolicy#OFF}, and for an invalid label that was set
-     * manually.
-     */
-    private static Optional<BackupPolicy> policy(String label) {
-        try {
-            return Optional.of(BackupPolicy.parse(label));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
         }
     }
 }
