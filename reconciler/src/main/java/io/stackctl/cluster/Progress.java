@@ -1,9 +1,12 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.cluster.reason.RolloutCause;
 import java.time.Instant;
 import java.util.Optional;
 
 /** The state of a service's rollout. The updater keeps all of its state here or on the tasks, none in memory. */
+@SuppressWarnings("exports")
 public sealed interface Progress {
     /** No rollout is in progress. Current and new tasks use the service's spec version. */
     record Settled() implements Progress {}
@@ -13,17 +16,27 @@ public sealed interface Progress {
      *
      * @param born the position in the Raft log at which the rollout began; tasks created earlier do not count toward
      *     this rollout
+     * @param cause the cause of a rollback; empty for any other rollout
      * @param slots the number of slots that the rollout covers, for the failure ratio
-     * @param why the reason for a rollback; empty for any other rollout
      */
-    record Rolling(Direction direction, Instant startedAt, Birth born, int slots, Optional<String> why)
+    record Rolling(Direction direction, Instant startedAt, Birth born, Optional<RolloutCause> cause, int slots)
             implements Progress {
+        /** Creates a rollout whose cause is decoded from a status message. */
+        public Rolling(Direction direction, Instant startedAt, Birth born, int slots, Optional<String> why) {
+            this(direction, startedAt, born, why.map(LegacyText::rolloutCause), slots);
+        }
+
+        /** The status message of a rollback. */
+        public Optional<String> why() {
+            return cause.map(RolloutCause::text);
+        }
+
         /**
          * Continues this rollout after a change that replaces no task, such as scaling. The tasks that it already
          * created are still monitored, still count against the update parallelism, and still count if they fail.
          */
         public Rolling goingOn(int slotCount) {
-            return new Rolling(Direction.FORWARD, startedAt, born, slotCount, Optional.empty());
+            return new Rolling(Direction.FORWARD, startedAt, born, Optional.empty(), slotCount);
         }
     }
 
@@ -32,24 +45,46 @@ public sealed interface Progress {
      *
      * @param asked true if the user paused it, false if too many slots failed
      */
-    record Paused(Direction direction, String why, Instant at, boolean asked) implements Progress {
+    record Paused(Direction direction, RolloutCause cause, Instant at, boolean asked) implements Progress {
         /** Creates a pause caused by a failure. */
+        public Paused(Direction direction, RolloutCause cause, Instant at) {
+            this(direction, cause, at, false);
+        }
+
+        /** Creates a pause whose cause is decoded from a status message. */
+        public Paused(Direction direction, String why, Instant at, boolean asked) {
+            this(direction, LegacyText.rolloutCause(why), at, asked);
+        }
+
+        /** Creates a pause caused by a failure, which is decoded from a status message. */
         public Paused(Direction direction, String why, Instant at) {
             this(direction, why, at, false);
+        }
+
+        /** The status message. */
+        public String why() {
+            return cause.text();
         }
     }
 
     /** The previous spec was restored, because the rollout failed or a user requested it. */
-    record RolledBack(String why, Instant at) implements Progress {
-        /**
-         * The suffix of the reason when a user requested the rollback. Reasons are stored, so this text must not
-         * change.
-         */
+    record RolledBack(RolloutCause cause, Instant at) implements Progress {
+        /** The suffix of the status message when a user requested the rollback. Use {@link #failed} to test for that. */
         public static final String ON_REQUEST = " on request";
+
+        /** Creates a completed rollback whose cause is decoded from a status message. */
+        public RolledBack(String why, Instant at) {
+            this(LegacyText.rolloutCause(why), at);
+        }
+
+        /** The status message. */
+        public String why() {
+            return cause.text();
+        }
 
         /** Whether the rollout failed. */
         public boolean failed() {
-            return !why.endsWith(ON_REQUEST);
+            return !cause.isRequested();
         }
     }
 

@@ -1,6 +1,8 @@
 package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.StackRevisionCopy;
+import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.spec.Immutable;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +23,9 @@ import java.util.SortedMap;
  *     format 7
  * @param deadline for a project, when the latest deploy of this revision times out; empty if no client waits for the
  *     deploy
+ * @param origin internal; constructors without it decode it from the message, as versions before log format 9 did
  */
+@SuppressWarnings("exports")
 public record StackRevision(
         long number,
         Instant at,
@@ -37,7 +41,8 @@ public record StackRevision(
         Optional<OnFailure> onFailure,
         Optional<Rest> rest,
         String caller,
-        Optional<Instant> deadline) {
+        Optional<Instant> deadline,
+        RevisionOrigin origin) {
     /**
      * How the services are updated after the pre-deploy commands. {@code canary} is the canary size; empty to update
      * all tasks.
@@ -68,6 +73,42 @@ public record StackRevision(
         networks = List.copyOf(networks);
         secrets = List.copyOf(secrets);
         configs = List.copyOf(configs);
+    }
+
+    /** Creates a revision without an explicit origin. */
+    public StackRevision(
+            long number,
+            Instant at,
+            String author,
+            String message,
+            Optional<String> gitRevision,
+            Optional<Long> restores,
+            SortedMap<String, SpecKey> services,
+            List<NetworkId> networks,
+            List<SecretId> secrets,
+            List<ConfigId> configs,
+            Result result,
+            Optional<OnFailure> onFailure,
+            Optional<Rest> rest,
+            String caller,
+            Optional<Instant> deadline) {
+        this(
+                number,
+                at,
+                author,
+                message,
+                gitRevision,
+                restores,
+                services,
+                networks,
+                secrets,
+                configs,
+                result,
+                onFailure,
+                rest,
+                caller,
+                deadline,
+                LegacyText.revisionOrigin(number, message, restores.isPresent()));
     }
 
     /** Creates a revision without a deadline. */

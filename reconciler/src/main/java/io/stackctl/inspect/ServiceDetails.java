@@ -112,18 +112,18 @@ public final class ServiceDetails {
                                 .text("StartedAt", rolling.startedAt().toString())
                                 .text("Message", rolling.why().orElse("update in progress")))
                         : Optional.empty();
-            case Progress.Paused(var _, var reason, var at, var _) ->
+            case Progress.Paused(var _, var cause, var at, var _) ->
                 Optional.of(new Fields()
                         .text("State", state(progress))
                         .text("StartedAt", service.updatedAt().toString())
                         .text("CompletedAt", at.toString())
-                        .text("Message", reason));
-            case Progress.RolledBack(var reason, var at) ->
+                        .text("Message", cause.text()));
+            case Progress.RolledBack(var cause, var at) ->
                 Optional.of(new Fields()
                         .text("State", state(progress))
                         .text("StartedAt", service.updatedAt().toString())
                         .text("CompletedAt", at.toString())
-                        .text("Message", reason));
+                        .text("Message", cause.text()));
         };
     }
 

@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.release.JoinedChange;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
@@ -117,6 +118,10 @@ final class ManualEdit {
                 unfinished.secrets(),
                 unfinished.configs(),
                 StackRevision.Result.ROLLING,
-                unfinished.onFailure());
+                unfinished.onFailure(),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                new RevisionOrigin.ManualChange());
     }
 }

@@ -8,6 +8,8 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Claims;
 import io.stackctl.release.Release;
 import io.stackctl.storage.WrittenStorage;
@@ -40,6 +42,17 @@ public final class ReleaseCancellation {
      * earlier revision, the release stays failed and its dependencies keep running.
      */
     public static List<Change> failed(Release release, String reason, Instant now, Ids ids) {
+        return failed(release, reason, Optional.empty(), now, ids);
+    }
+
+    /** Fails the release because the rollout of {@code service}, a pre-deploy job or its dependency, has failed. */
+    public static List<Change> failed(Release release, Service service, Instant now, Ids ids) {
+        RolloutCause cause = Release.failure(service).orElseThrow().cause();
+        return failed(release, "service " + service.name() + ": " + cause.text(), cause.failedTask(), now, ids);
+    }
+
+    private static List<Change> failed(
+            Release release, String reason, Optional<String> failedTask, Instant now, Ids ids) {
         var revision = release.revision();
         var stack = Revisions.replaceCurrent(
                 release.stack(), revision.with(StackRevision.Result.FAILED).withRest(Optional.empty()));
@@ -59,7 +72,13 @@ public final class ReleaseCancellation {
         }
         var message = "revision " + revision.number() + " failed: " + reason + "; revision "
                 + base.get().number() + " was left unchanged";
-        var context = new PlanContext(now, ids, revision.author(), message, Optional.empty());
+        var context = new PlanContext(
+                now,
+                ids,
+                revision.author(),
+                message,
+                Optional.empty(),
+                new RevisionOrigin.AutomaticRollback(failedTask));
         var draft = PlanDraft.ofRevision(release.cluster(), stack, new DeployOptions(false, true), context);
         restore(
                 new RevisionPlanner(
@@ -113,7 +132,7 @@ public final class ReleaseCancellation {
                 .anyMatch(storage ->
                         base.services().values().stream().anyMatch(key -> storage.isWrittenBy(state.spec(key), slot)));
         if (storageConflict) {
-            planner.rollBack(live, before, state.spec(before), "rolled back to revision " + base.number(), false);
+            planner.rollBack(live, before, state.spec(before), new RolloutCause.ReleaseCanceled(base.number()), false);
         } else {
             planner.draft.services.put(planner.draft.shortName(live.name()), live.spec());
         }

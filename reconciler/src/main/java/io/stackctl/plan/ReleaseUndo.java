@@ -8,10 +8,13 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,20 +29,20 @@ public final class ReleaseUndo {
     private final RevisionPlanner planner;
     private final Release release;
     private final ClusterState state;
-    private final String rollbackReason;
+    private final RolloutCause rollbackCause;
     private final boolean requested;
 
-    private ReleaseUndo(RevisionPlanner planner, Release release, String rollbackReason, boolean requested) {
+    private ReleaseUndo(RevisionPlanner planner, Release release, RolloutCause rollbackCause) {
         this.planner = planner;
         this.release = release;
         this.state = release.cluster();
-        this.rollbackReason = rollbackReason;
-        this.requested = requested;
+        this.rollbackCause = rollbackCause;
+        this.requested = rollbackCause.isRequested();
     }
 
     /** Plans the undo for {@code stackctl abort}. Unlike an automatic undo, it also starts stopped services. */
-    static Planned requested(RevisionPlanner planner, Release release, String rollbackReason) {
-        return new ReleaseUndo(planner, release, rollbackReason, true).plan();
+    static Planned requested(RevisionPlanner planner, Release release, RolloutCause rollbackCause) {
+        return new ReleaseUndo(planner, release, rollbackCause).plan();
     }
 
     /**
@@ -49,17 +52,18 @@ public final class ReleaseUndo {
     public static Planned automatic(Release release, Instant now, Ids ids, Birth born) {
         long failed = release.revision().number();
         long target = release.fallback().orElseThrow().number();
-        var message = "revision " + failed + " failed"
-                + cause(release).map(cause -> ": " + cause).orElse("") + "; rolled back to revision " + target;
-        var context = new PlanContext(now, ids, release.revision().author(), message, Optional.empty());
+        Optional<ServiceFailure> failure = latestFailure(release);
+        String message = "revision " + failed + " failed"
+                + failure.map(found -> ": service " + found.service() + ": "
+                                + found.cause().text())
+                        .orElse("")
+                + "; rolled back to revision " + target;
+        var origin = new RevisionOrigin.AutomaticRollback(
+                failure.flatMap(found -> found.cause().failedTask()));
+        var context = new PlanContext(now, ids, release.revision().author(), message, Optional.empty(), origin);
         var planner = new RevisionPlanner(
                 PlanDraft.ofRevision(release.cluster(), release.stack(), new DeployOptions(true, true), context), born);
-        return new ReleaseUndo(
-                        planner,
-                        release,
-                        "rolled back to revision " + target + ": revision " + failed + " failed",
-                        false)
-                .plan();
+        return new ReleaseUndo(planner, release, new RolloutCause.ReleaseFailed(target, failed)).plan();
     }
 
     /**
@@ -107,20 +111,16 @@ public final class ReleaseUndo {
             boolean modeChanged = release.services()
                     .anyMatch(live -> live.name().equals(state.spec(key).name()));
             if (modeChanged || release.displaced(key)) {
-                planner.recreate(key, rollbackReason);
+                planner.recreate(key, rollbackCause);
             }
             return;
         }
         var live = counterpart.get();
         var wanted = targetSpec(live, key);
-        if (wanted.equals(state.spec(live))
-                && !(isPausedOrInCanary(live)
-                        && (release.changes(live.id())
-                                || release.drives(live)
-                                || live.spec().equals(key)))) {
-            planner.keep(live, rollbackReason, requested);
+        if (wanted.equals(state.spec(live)) && !isHeldByRelease(live, key)) {
+            planner.keep(live, rollbackCause, requested);
         } else {
-            planner.rollBack(live, key, wanted, ownFailure(live).orElse(rollbackReason), requested);
+            planner.rollBack(live, key, wanted, ownFailure(live).orElse(rollbackCause), requested);
         }
         // The new revision records the spec of the restored revision, not the running spec, so that manual changes
         // still show as drift.
@@ -135,6 +135,14 @@ public final class ReleaseUndo {
             planner.draft.changes.add(new Change.PutSpec(copy, state.spec(key)));
             planner.draft.services.put(name, copy);
         }
+    }
+
+    /** Whether the service has a pause or canary that the undo must end, even if it has the right spec already. */
+    private boolean isHeldByRelease(Service live, SpecKey restored) {
+        return isPausedOrInCanary(live)
+                && (release.changes(live.id())
+                        || release.drives(live)
+                        || live.spec().equals(restored));
     }
 
     private ServiceSpec targetSpec(Service live, SpecKey key) {
@@ -170,34 +178,36 @@ public final class ReleaseUndo {
                         new Change.PutService(live.onTheWayOut(now).with(new Progress.RolledBack(reason, now)))));
     }
 
-    private Optional<String> ownFailure(Service live) {
-        return Release.failure(live).filter(_ -> !requested).map(Progress.Paused::why);
+    private Optional<RolloutCause> ownFailure(Service live) {
+        return requested ? Optional.empty() : Release.failure(live).map(Progress.Paused::cause);
     }
 
-    private record Cause(boolean paused, Instant at, String text) {}
+    private record ServiceFailure(String service, RolloutCause cause, boolean paused, Instant at) {}
 
     /**
-     * Returns the failure reason of the service that failed last. That service is paused, or is already rolling back if
+     * Returns the failure of the service that failed last. That service is paused, or is already rolling back if
      * an earlier stackctl version stored the state.
      */
-    private static Optional<String> cause(Release release) {
-        return release.revision().services().entrySet().stream()
-                .flatMap(entry -> release
-                        .service(entry.getValue().service())
-                        .flatMap(service -> cause("service " + entry.getKey() + ": ", service.progress()))
-                        .stream())
-                .max(Comparator.comparing(Cause::paused).thenComparing(Cause::at))
-                .map(Cause::text);
+    private static Optional<ServiceFailure> latestFailure(Release release) {
+        var failures = new ArrayList<ServiceFailure>();
+        for (var entry : release.revision().services().entrySet()) {
+            Optional<Service> service = release.service(entry.getValue().service());
+            if (service.isPresent()) {
+                failure(entry.getKey(), service.get().progress()).ifPresent(failures::add);
+            }
+        }
+        return failures.stream()
+                .max(Comparator.comparing(ServiceFailure::paused).thenComparing(ServiceFailure::at));
     }
 
-    private static Optional<Cause> cause(String prefix, Progress progress) {
+    private static Optional<ServiceFailure> failure(String service, Progress progress) {
         return switch (progress) {
-            case Progress.Paused paused ->
-                Optional.of(new Cause(true, paused.at(), prefix + paused.why())).filter(_ -> !paused.asked());
+            case Progress.Paused paused
+            when !paused.asked() -> Optional.of(new ServiceFailure(service, paused.cause(), true, paused.at()));
             case Progress.Rolling rolling ->
-                rolling.why().map(reason -> new Cause(false, rolling.startedAt(), prefix + reason));
-            case Progress.RolledBack(var reason, var at) -> Optional.of(new Cause(false, at, prefix + reason));
-            case Progress.Settled _ -> Optional.empty();
+                rolling.cause().map(cause -> new ServiceFailure(service, cause, false, rolling.startedAt()));
+            case Progress.RolledBack(var cause, var at) -> Optional.of(new ServiceFailure(service, cause, false, at));
+            case Progress.Paused _, Progress.Settled _ -> Optional.empty();
         };
     }
 }

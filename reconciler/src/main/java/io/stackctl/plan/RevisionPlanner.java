@@ -14,6 +14,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.WrittenStorage;
@@ -49,11 +50,10 @@ final class RevisionPlanner {
     }
 
     /** Rolls the service back to a stored spec, or to a new version if {@code spec} differs from the stored spec. */
-    void rollBack(Service live, SpecKey key, ServiceSpec spec, String reason, boolean start) {
+    void rollBack(Service live, SpecKey key, ServiceSpec spec, RolloutCause cause, boolean start) {
         var running = state.spec(live);
         boolean stored = key.service().equals(live.id()) && state.spec(key).equals(spec);
-        var rolledBack = live.back(
-                        stored ? key.version() : draft.nextVersion(live), rollbackProgress(spec, reason), now)
+        var rolledBack = live.back(stored ? key.version() : draft.nextVersion(live), rollbackProgress(spec, cause), now)
                 .withPorts(ServicePlanner.ports(live, running, spec));
         draft.put(PlannedService.changed(
                 state, live, start ? rolledBack.started(rolledBack.progress(), now) : rolledBack, spec));
@@ -67,14 +67,14 @@ final class RevisionPlanner {
     }
 
     /** Leaves the spec unchanged. If {@code start} is set, starts a stopped service. */
-    void keep(Service live, String reason, boolean start) {
+    void keep(Service live, RolloutCause cause, boolean start) {
         if (start && live.stopped()) {
             var spec = state.spec(live);
-            draft.put(PlannedService.changed(state, live, live.started(rollbackProgress(spec, reason), now), spec));
+            draft.put(PlannedService.changed(state, live, live.started(rollbackProgress(spec, cause), now), spec));
             draft.steps.add(ServiceStartStep.step(state, live, spec, spec));
         } else if (hasHandedOverStorage(live)) {
             var spec = state.spec(live);
-            draft.put(PlannedService.changed(state, live, live.with(rollbackProgress(spec, reason)), spec));
+            draft.put(PlannedService.changed(state, live, live.with(rollbackProgress(spec, cause)), spec));
             draft.steps.add(ServiceStartStep.step(state, live, spec, spec));
         } else {
             draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
@@ -99,9 +99,9 @@ final class RevisionPlanner {
     }
 
     /** Recreates a removed service, with its previous registry credentials. */
-    void recreate(SpecKey key, String reason) {
+    void recreate(SpecKey key, RolloutCause cause) {
         var spec = state.spec(key);
-        var service = draft.newService(draft.newKey(), spec, rollbackProgress(spec, reason));
+        var service = draft.newService(draft.newKey(), spec, rollbackProgress(spec, cause));
         draft.put(PlannedService.created(service, spec));
         copyRegistryCredentials(key.service(), service.id());
         draft.steps.add(
@@ -200,7 +200,11 @@ final class RevisionPlanner {
                 target.secrets().stream().filter(state.secrets()::contains).toList(),
                 target.configs().stream().filter(state.configs()::contains).toList(),
                 StackRevision.Result.ROLLING,
-                onFailure);
+                onFailure,
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                context.origin());
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
         return plan(from, from + 1);
     }
@@ -233,8 +237,8 @@ final class RevisionPlanner {
                 .toList();
     }
 
-    private Progress rollbackProgress(ServiceSpec spec, String reason) {
+    private Progress rollbackProgress(ServiceSpec spec, RolloutCause cause) {
         return new Progress.Rolling(
-                Progress.Direction.BACK, now, rolloutStart, TaskCounts.wanted(state, spec), Optional.of(reason));
+                Progress.Direction.BACK, now, rolloutStart, Optional.of(cause), TaskCounts.wanted(state, spec));
     }
 }

@@ -8,6 +8,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Claims;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
@@ -40,8 +41,6 @@ public final class ServiceOperations {
      * When a rollback is paused, the reason for the rollback is appended to the pause reason after this separator, so
      * that it can be restored when the rollback resumes.
      */
-    private static final String ORIGINAL_REASON = "; reason for the rollback: ";
-
     private ServiceOperations() {}
 
     /** Returns the changes that apply the operation to the services. Services already in that state produce none. */
@@ -96,7 +95,7 @@ public final class ServiceOperations {
     }
 
     static Service stopped(Service live, Instant now) {
-        return live.stopped(paused(live.progress(), "because the service was stopped", now), now);
+        return live.stopped(paused(live.progress(), Operation.STOP, now), now);
     }
 
     /** The error message for a name that matches neither a stack nor a service. */
@@ -114,7 +113,7 @@ public final class ServiceOperations {
         return switch (operation) {
             case STOP -> live.stopped() ? live : stopped(live, now);
             case START -> started(state, live, now);
-            case PAUSE -> live.with(paused(live.progress(), "on request", now));
+            case PAUSE -> live.with(paused(live.progress(), Operation.PAUSE, now));
             case RESUME -> live.stopped() || Claims.isFinishedJob(live) ? live : live.with(resumed(state, live, now));
             case PROMOTE ->
                 live.canary().isEmpty()
@@ -164,22 +163,25 @@ public final class ServiceOperations {
         return service.progress() instanceof Progress.Paused && !Claims.isFinishedJob(service);
     }
 
-    private static Progress paused(Progress progress, String reason, Instant now) {
+    private static Progress paused(Progress progress, Operation operation, Instant now) {
         if (!(progress instanceof Progress.Rolling rolling)) {
             return progress;
         }
-        var kind = rolling.direction() == Progress.Direction.BACK ? "rollback" : "update";
-        return new Progress.Paused(
-                rolling.direction(),
-                kind + " paused " + reason
-                        + rolling.why().map(ORIGINAL_REASON::concat).orElse(""),
-                now,
-                true);
+        var cause = new RolloutCause.Interrupted(
+                rolling.direction() == Progress.Direction.BACK, operation == Operation.STOP, rolling.cause());
+        return new Progress.Paused(rolling.direction(), cause, now, true);
     }
 
-    private static String rollbackReason(Progress.Paused paused) {
-        int start = paused.why().indexOf(ORIGINAL_REASON);
-        return start < 0 ? paused.why() : paused.why().substring(start + ORIGINAL_REASON.length());
+    /** A resumed rollback gets back the cause that it had before a user interrupted it. */
+    private static Optional<RolloutCause> causeAfterResume(Progress.Paused paused) {
+        if (paused.direction() == Progress.Direction.FORWARD) {
+            return Optional.empty();
+        }
+        if (paused.cause() instanceof RolloutCause.Interrupted interrupted
+                && interrupted.rollbackCause().isPresent()) {
+            return interrupted.rollbackCause();
+        }
+        return Optional.of(paused.cause());
     }
 
     private static Progress resumed(ClusterState state, Service live, Instant now) {
@@ -190,8 +192,8 @@ public final class ServiceOperations {
                 paused.direction(),
                 now,
                 new Birth(state.revision().next(), 0),
-                TaskCounts.wanted(state, state.spec(live)),
-                paused.direction() == Progress.Direction.BACK ? Optional.of(rollbackReason(paused)) : Optional.empty());
+                causeAfterResume(paused),
+                TaskCounts.wanted(state, state.spec(live)));
     }
 
     /**

@@ -3,11 +3,11 @@ package io.stackctl.plan;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
 import io.stackctl.spec.Immutable;
@@ -150,8 +150,7 @@ public final class ServicePlans {
         if (edit.refusal().isPresent()) {
             return refused(edit.refusal().get());
         }
-        return withRelease(
-                planRollback(state, live, key, "rolled back" + Progress.RolledBack.ON_REQUEST, context), edit, context);
+        return withRelease(planRollback(state, live, key, context), edit, context);
     }
 
     /** Why a failed update cannot roll back to the service's previous spec; empty if it can. */
@@ -166,17 +165,17 @@ public final class ServicePlans {
             // failing tasks and undo the scaling.
             return List.of(new Refusal.NoPreviousSpec(live.name()));
         }
-        return planRollback(state, live, previous, "", context) instanceof Outcome.Refused(var reasons)
+        return planRollback(state, live, previous, context) instanceof Outcome.Refused(var reasons)
                 ? reasons
                 : List.of();
     }
 
     /** As in Docker, tasks of a single service that cannot be placed stay pending. */
-    private static Outcome planRollback(
-            ClusterState state, Service live, SpecKey key, String reason, PlanContext context) {
+    private static Outcome planRollback(ClusterState state, Service live, SpecKey key, PlanContext context) {
         var spec = state.spec(key);
         var draft = draft(state, spec, live.stack(), true, context);
-        new RevisionPlanner(draft, new Birth(state.revision().next(), 0)).rollBack(live, key, spec, reason, false);
+        new RevisionPlanner(draft, new Birth(state.revision().next(), 0))
+                .rollBack(live, key, spec, new RolloutCause.RollbackRequested(Optional.empty()), false);
         References.missing(state, spec)
                 .forEach(subject -> draft.refusals.add(new Refusal.Unknown(subject, Optional.empty())));
         return runChecks(draft);

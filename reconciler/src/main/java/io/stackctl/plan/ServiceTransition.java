@@ -33,7 +33,7 @@ record ServiceTransition(
 
     Progress newRollout(ServiceSpec spec) {
         return new Progress.Rolling(
-                Progress.Direction.FORWARD, now, rolloutStart, TaskCounts.wanted(state, spec), Optional.empty());
+                Progress.Direction.FORWARD, now, rolloutStart, Optional.empty(), TaskCounts.wanted(state, spec));
     }
 
     /**

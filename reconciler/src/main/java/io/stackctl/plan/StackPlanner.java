@@ -200,19 +200,21 @@ public final class StackPlanner {
     private static StackRevision revision(PlanDraft draft, long number, Optional<StackRevision.Rest> deferred) {
         var context = draft.context();
         return new StackRevision(
-                        number,
-                        context.now(),
-                        context.author(),
-                        context.message(),
-                        context.gitRevision(),
-                        Optional.empty(),
-                        draft.services,
-                        draft.networks,
-                        draft.secrets,
-                        draft.configs,
-                        StackRevision.Result.ROLLING,
-                        draft.options().onFailure(),
-                        deferred)
-                .withDeadline(deadline(draft));
+                number,
+                context.now(),
+                context.author(),
+                context.message(),
+                context.gitRevision(),
+                Optional.empty(),
+                draft.services,
+                draft.networks,
+                draft.secrets,
+                draft.configs,
+                StackRevision.Result.ROLLING,
+                draft.options().onFailure(),
+                deferred,
+                "",
+                deadline(draft),
+                context.origin());
     }
 }

@@ -2,13 +2,16 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Plans {@code rollback} and {@code abort}. Either creates a new revision that restores an older one. */
 public final class StackRollback {
@@ -25,76 +28,107 @@ public final class StackRollback {
     /** If {@code allowPending} is set, the plan also accepts tasks that no known node can run. */
     public static Planned plan(
             ClusterState state, String name, Optional<Long> to, boolean allowPending, PlanContext context) {
-        var found = Owners.stack(state, name);
+        Optional<Stack> found = Owners.stack(state, name);
         if (found.isEmpty()) {
-            var known = state.stacks()
-                    .values()
-                    .filter(candidate -> !candidate.removing())
-                    .map(Stack::name);
-            return refused(new Refusal.Unknown(new Subject(ObjectKind.STACK, name), Nearest.to(name, known)));
+            return unknownStack(state, name);
         }
-        var stack = found.get();
+        Stack stack = found.get();
         var planner = new RevisionPlanner(
                 PlanDraft.ofRevision(state, stack, new DeployOptions(true, allowPending), context),
                 new Birth(state.revision().next(), 0));
         if (to.isPresent()) {
-            var numbers = stack.revisions().stream().map(StackRevision::number).toList();
-            return numbers.contains(to.get())
-                    ? restore(planner, stack, stack.revisions().get(numbers.indexOf(to.get())))
-                    : refused(new Refusal.UnknownRevision(name, to.get(), numbers));
+            return toRevision(planner, stack, to.get());
         }
-        return Release.of(state, stack)
-                .flatMap(release -> switch (release.on(ReleaseOperation.ROLLBACK)) {
-                    case CANCEL -> ReleaseCancellation.abort(planner, release);
-                    case UNDO ->
-                        release.fallback()
-                                .map(target -> ReleaseUndo.requested(planner, release, rollbackReason(target)));
-                    case RESTORE -> release.fallback().map(target -> restore(planner, stack, target));
-                    case BEGIN, SUPERSEDE, JOIN, RESIZE, APPLY, REFUSE ->
-                        throw new IllegalStateException("no rollback in state " + release.state());
-                })
-                .orElseGet(() -> refused(new Refusal.NothingToGoBackTo(name)));
+        Optional<Planned> planned = Release.of(state, stack).flatMap(release -> toPrevious(planner, release));
+        return planned.orElseGet(() -> refused(new Refusal.NothingToGoBackTo(name)));
     }
 
-    /** Every service returns to the revision. Services that the revision lacks are pruned when the rollback has settled. */
-    private static Planned restore(RevisionPlanner planner, Stack stack, StackRevision target) {
-        var state = planner.draft.state();
-        var reason = rollbackReason(target);
-        for (var restoration : Restoration.of(state, target)) {
-            switch (restoration) {
-                case Restoration.There(var _, var live, var key)
-                when ReleaseUndo.isPausedOrInCanary(live) -> planner.rollBack(live, key, state.spec(key), reason, true);
-                case Restoration.There(var _, var live, var _) -> planner.keep(live, reason, true);
-                case Restoration.Back(var _, var live, var key) ->
-                    planner.rollBack(live, key, state.spec(key), reason, true);
-                case Restoration.Missing(var _, var key) ->
-                    planner.currentServiceFor(key)
-                            .ifPresentOrElse(
-                                    live -> {
-                                        planner.rollBack(live, key, state.spec(key), reason, true);
-                                        planner.copyRegistryCredentials(key.service(), live.id());
-                                    },
-                                    () -> planner.recreate(key, reason));
+    private static Planned toRevision(RevisionPlanner planner, Stack stack, long number) {
+        for (StackRevision revision : stack.revisions()) {
+            if (revision.number() == number) {
+                return restore(planner, stack, revision);
             }
         }
-        planner.unplannedServices()
-                .forEach(live -> planner.remove(
-                        live,
-                        live.preDeploy() || planner.draft.services.containsKey(planner.draft.shortName(live.name()))));
-        var refusals = planner.check(target.number());
+        List<Long> retained =
+                stack.revisions().stream().map(StackRevision::number).toList();
+        return refused(new Refusal.UnknownRevision(stack.name(), number, retained));
+    }
+
+    /** Empty if there is no revision to return to. */
+    private static Optional<Planned> toPrevious(RevisionPlanner planner, Release release) {
+        Optional<StackRevision> lastSettled = release.fallback();
+        return switch (release.on(ReleaseOperation.ROLLBACK)) {
+            case CANCEL -> ReleaseCancellation.abort(planner, release);
+            case UNDO -> lastSettled.map(target -> ReleaseUndo.requested(planner, release, cause(target)));
+            case RESTORE -> lastSettled.map(target -> restore(planner, release.stack(), target));
+            case BEGIN, SUPERSEDE, JOIN, RESIZE, APPLY, REFUSE ->
+                throw new IllegalStateException("no rollback in state " + release.state());
+        };
+    }
+
+    /** Returns every service to the target revision, and removes the services that it lacks. */
+    private static Planned restore(RevisionPlanner planner, Stack stack, StackRevision target) {
+        for (Restoration restoration : Restoration.of(planner.draft.state(), target)) {
+            restoreService(planner, restoration, cause(target));
+        }
+        for (Service extra : planner.unplannedServices()) {
+            boolean nameIsNeeded = planner.draft.services.containsKey(planner.draft.shortName(extra.name()));
+            // Any other service is pruned when the rollback has settled.
+            boolean immediately = extra.preDeploy() || nameIsNeeded;
+            planner.remove(extra, immediately);
+        }
+        List<Refusal> refusals = planner.check(target.number());
         if (!refusals.isEmpty()) {
             return new Planned.Refused(refusals);
         }
-        long current = stack.revisions().getLast().number();
-        boolean unchanged = planner.draft.changes.isEmpty()
-                && current == target.number()
-                && target.result() != StackRevision.Result.FAILED
-                && !target.waits();
-        return unchanged ? planner.plan(current, current) : planner.planRestore(stack, target, Optional.empty());
+        if (planner.draft.changes.isEmpty() && isInEffect(stack, target)) {
+            return planner.plan(target.number(), target.number()); // Creates no revision.
+        }
+        return planner.planRestore(stack, target, Optional.empty());
     }
 
-    private static String rollbackReason(StackRevision target) {
-        return "rolled back to revision " + target.number() + Progress.RolledBack.ON_REQUEST;
+    private static boolean isInEffect(Stack stack, StackRevision revision) {
+        boolean isCurrent = stack.revisions().getLast().number() == revision.number();
+        return isCurrent && revision.result() != StackRevision.Result.FAILED && !revision.waits();
+    }
+
+    private static void restoreService(RevisionPlanner planner, Restoration restoration, RolloutCause cause) {
+        switch (restoration) {
+            case Restoration.There sameSpec -> {
+                if (ReleaseUndo.isPausedOrInCanary(sameSpec.live())) {
+                    rollBack(planner, sameSpec.live(), sameSpec.key(), cause);
+                } else {
+                    planner.keep(sameSpec.live(), cause, /* start= */ true);
+                }
+            }
+            case Restoration.Back otherSpec -> rollBack(planner, otherSpec.live(), otherSpec.key(), cause);
+            case Restoration.Missing removed -> restoreRemoved(planner, removed.key(), cause);
+        }
+    }
+
+    /** A newer service with the same name and mode takes the place of the removed one. */
+    private static void restoreRemoved(RevisionPlanner planner, SpecKey key, RolloutCause cause) {
+        Optional<Service> successor = planner.currentServiceFor(key);
+        if (successor.isEmpty()) {
+            planner.recreate(key, cause);
+            return;
+        }
+        rollBack(planner, successor.get(), key, cause);
+        planner.copyRegistryCredentials(key.service(), successor.get().id());
+    }
+
+    private static void rollBack(RevisionPlanner planner, Service live, SpecKey key, RolloutCause cause) {
+        planner.rollBack(live, key, planner.draft.state().spec(key), cause, /* start= */ true);
+    }
+
+    private static RolloutCause cause(StackRevision target) {
+        return new RolloutCause.RollbackRequested(Optional.of(target.number()));
+    }
+
+    private static Planned unknownStack(ClusterState state, String name) {
+        Stream<String> known =
+                state.stacks().values().filter(stack -> !stack.removing()).map(Stack::name);
+        return refused(new Refusal.Unknown(new Subject(ObjectKind.STACK, name), Nearest.to(name, known)));
     }
 
     private static Planned refused(Refusal reason) {

@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ConfigId;
+import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.Service;
@@ -11,26 +12,36 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.release.Release;
 import io.stackctl.spec.Namespace;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A deploy that arrives as one API call per object, as {@code docker stack deploy} sends it. Each object belongs to the
  * stack that its label names, and all calls until the stack has settled form one revision.
  */
 public final class StepwiseDeploy {
-    /** The history message of such a revision. Further calls join an unsettled revision with this message. */
+    /** The history message of such a revision. */
     public static final String MESSAGE = "docker stack deploy";
 
     /** The period within which all calls of one deploy are expected. */
     private static final Duration CALL_WINDOW = Duration.ofMinutes(1);
+
+    private enum Call {
+        CREATE_OR_UPDATE,
+        REMOVE
+    }
 
     private final ClusterState before;
     private final List<Change> changes;
@@ -52,11 +63,11 @@ public final class StepwiseDeploy {
         if (changes.stream().allMatch(Change.PutSpec.class::isInstance)) {
             return changes;
         }
-        var stack = Owners.stack(before, name)
+        Stack stack = Owners.stack(before, name)
                 .orElseGet(() -> new Stack(new StackId(context.ids().next()), name, List.of(), false));
         var deploy = new StepwiseDeploy(before, changes, stack, context);
         deploy.adopt();
-        deploy.recordRevision(false);
+        deploy.recordRevision(Call.CREATE_OR_UPDATE);
         return deploy.changes;
     }
 
@@ -66,7 +77,7 @@ public final class StepwiseDeploy {
      * the removal counts as drift.
      */
     public static List<Change> removed(ClusterState before, List<Change> changes, String name, PlanContext context) {
-        var stack = Owners.stack(before, name);
+        Optional<Stack> stack = Owners.stack(before, name);
         if (changes.isEmpty() || stack.isEmpty()) {
             return changes;
         }
@@ -76,7 +87,7 @@ public final class StepwiseDeploy {
                         instanceof StackRemoval.Outcome.Removing(var _, var stackRemoval)) {
             deploy.changes.addAll(stackRemoval);
         } else if (stack.get().current().filter(StepwiseDeploy::isStepwise).isPresent()) {
-            deploy.recordRevision(true);
+            deploy.recordRevision(Call.REMOVE);
         }
         return deploy.changes;
     }
@@ -92,7 +103,7 @@ public final class StepwiseDeploy {
     }
 
     private static boolean isStepwise(StackRevision revision) {
-        return revision.message().equals(MESSAGE);
+        return revision.origin() instanceof RevisionOrigin.DockerApi;
     }
 
     /** Adopts every object that has the stack's label and no owner. */
@@ -129,12 +140,77 @@ public final class StepwiseDeploy {
         return stack.name().equals(labels.get(Namespace.LABEL));
     }
 
-    /**
-     * Records the stack's remaining objects and those of this call as a revision.
-     *
-     * @param removal whether the call removes a service; manual changes to the other services then remain drift
-     */
-    private void recordRevision(boolean removal) {
+    /** Records the call in the stack's current revision if it is part of the same deploy, and otherwise in a new one. */
+    private void recordRevision(Call call) {
+        Optional<StackRevision> current = stack.current();
+        if (current.isEmpty() || !joins(current.get())) {
+            long number = current.map(StackRevision::number).orElse(0L) + 1;
+            changes.add(new Change.PutStack(Restoration.revised(stack, rollingRevision(call, number, context.now()))));
+            return;
+        }
+        StackRevision joined =
+                rollingRevision(call, current.get().number(), current.get().at());
+        // A removal starts no rollout, so a settled revision stays settled. If it were marked as rolling again, an
+        // abort would undo later manual updates.
+        if (call == Call.REMOVE && current.get().result() == StackRevision.Result.SETTLED) {
+            joined = joined.with(StackRevision.Result.SETTLED);
+        }
+        changes.add(new Change.PutStack(Revisions.replaceCurrent(stack, joined)));
+    }
+
+    /** Whether this call is part of the deploy that created the current revision. */
+    private boolean joins(StackRevision current) {
+        if (!isStepwise(current)) {
+            return false;
+        }
+        // Networks, secrets and configs arrive first, so a revision without services is incomplete.
+        if (current.result() == StackRevision.Result.ROLLING
+                || current.services().isEmpty()) {
+            return true;
+        }
+        // A stack may also settle between two calls of one deploy.
+        boolean recent = !context.now().isAfter(current.at().plus(CALL_WINDOW));
+        if (current.result() != StackRevision.Result.SETTLED || !recent) {
+            return false;
+        }
+        Set<String> alreadyChanged = servicesChangedBy(current);
+        Set<String> changedNow = servicesChangedByCall();
+        if (changedNow.isEmpty()) {
+            // A network, secret or config that follows a changed service begins the next deploy.
+            return alreadyChanged.isEmpty();
+        }
+        // One deploy changes each service only once.
+        return Collections.disjoint(alreadyChanged, changedNow);
+    }
+
+    private Set<String> servicesChangedBy(StackRevision current) {
+        List<StackRevision> revisions = stack.revisions();
+        if (revisions.size() < 2) {
+            return current.services().keySet();
+        }
+        StackRevision previous = revisions.get(revisions.size() - 2);
+        var changed = new TreeSet<String>();
+        current.services().forEach((name, spec) -> {
+            if (!spec.equals(previous.services().get(name))) {
+                changed.add(name);
+            }
+        });
+        return changed;
+    }
+
+    /** Includes a service that the call removes. */
+    private Set<String> servicesChangedByCall() {
+        var changed = new TreeSet<String>();
+        for (Change change : changes) {
+            if (change instanceof Change.PutService(Service service)) {
+                changed.add(shortName(service));
+            }
+        }
+        return changed;
+    }
+
+    /** A revision with the objects of the current revision and of this call, as far as they still exist. */
+    private StackRevision rollingRevision(Call call, long number, Instant at) {
         var services = new TreeSet<ServiceId>();
         var networks = new TreeSet<NetworkId>();
         var secrets = new TreeSet<SecretId>();
@@ -145,7 +221,7 @@ public final class StepwiseDeploy {
             secrets.addAll(revision.secrets());
             configs.addAll(revision.configs());
         });
-        for (var change : changes) {
+        for (Change change : changes) {
             if (change instanceof Change.PutService(var service)) {
                 services.add(service.id());
             } else if (change instanceof Change.PutNetwork(var network)) {
@@ -156,107 +232,49 @@ public final class StepwiseDeploy {
                 configs.add(config.id());
             }
         }
-        var owner = Optional.of(stack.id());
-        var running = new TreeMap<String, SpecKey>();
-        Owners.services(after, stack.id())
-                .filter(service -> services.contains(service.id()) && !service.preDeploy())
-                .forEach(service -> running.put(
-                        shortName(service),
-                        stack.current()
-                                .filter(_ -> removal)
-                                .flatMap(revision -> Release.key(revision, service.id()))
-                                .orElse(service.spec())));
-        var next = revision(
-                running,
-                Owners.networks(after)
-                        .filter(network -> network.stack().equals(owner) && networks.contains(network.id()))
-                        .map(network -> network.id())
-                        .toList(),
-                secrets.stream().filter(after.secrets()::contains).toList(),
-                configs.stream().filter(after.configs()::contains).toList());
-        // A removal starts no rollout, so a settled revision stays settled. If it were marked as rolling again, an
-        // abort would undo later manual updates.
-        boolean settled = removal
-                && openRevision()
-                        .filter(joined -> joined.result() == StackRevision.Result.SETTLED)
-                        .isPresent();
-        changes.add(new Change.PutStack(withRevision(settled ? next.with(StackRevision.Result.SETTLED) : next)));
-    }
-
-    private String shortName(Service service) {
-        return Owners.shortName(stack.name(), service.name());
-    }
-
-    private StackRevision revision(
-            SortedMap<String, SpecKey> services,
-            List<NetworkId> networks,
-            List<SecretId> secrets,
-            List<ConfigId> configs) {
-        var joined = openRevision();
         return new StackRevision(
-                joined.map(StackRevision::number)
-                        .orElseGet(
-                                () -> stack.current().map(StackRevision::number).orElse(0L) + 1),
-                joined.map(StackRevision::at).orElse(context.now()),
+                number,
+                at,
                 context.author(),
                 MESSAGE,
                 Optional.empty(),
                 Optional.empty(),
-                services,
-                networks,
-                secrets,
-                configs,
+                specsToRecord(call, services),
+                ownedNetworks().filter(networks::contains).toList(),
+                secrets.stream().filter(after.secrets()::contains).toList(),
+                configs.stream().filter(after.configs()::contains).toList(),
                 StackRevision.Result.ROLLING,
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                new RevisionOrigin.DockerApi());
     }
 
-    /**
-     * Returns the existing revision that this call becomes part of, if any. Networks, secrets and configs arrive first,
-     * so a revision without services is still open.
-     */
-    private Optional<StackRevision> openRevision() {
-        return stack.current()
-                .filter(StepwiseDeploy::isStepwise)
-                .filter(revision -> revision.result() == StackRevision.Result.ROLLING
-                        || revision.services().isEmpty()
-                        || belongsToSameDeploy(revision));
-    }
-
-    /**
-     * Whether this call belongs to the deploy that created the settled revision. A stack may settle between two calls
-     * of one deploy. A call within {@link #CALL_WINDOW} for a service that the revision has not changed yet belongs to
-     * the same deploy.
-     */
-    private boolean belongsToSameDeploy(StackRevision revision) {
-        if (revision.result() != StackRevision.Result.SETTLED
-                || revision.at().plus(CALL_WINDOW).isBefore(context.now())) {
-            return false;
-        }
-        var revisions = stack.revisions();
-        var earlier = revisions.size() < 2
-                ? new TreeMap<String, SpecKey>()
-                : revisions.get(revisions.size() - 2).services();
-        var changed = new TreeSet<String>();
-        revision.services().forEach((name, spec) -> {
-            if (!spec.equals(earlier.get(name))) {
-                changed.add(name);
+    private SortedMap<String, SpecKey> specsToRecord(Call call, Set<ServiceId> services) {
+        var specs = new TreeMap<String, SpecKey>();
+        for (Service service : Owners.services(after, stack.id()).toList()) {
+            if (!services.contains(service.id()) || service.preDeploy()) {
+                continue;
             }
-        });
-        var inThisCall = new TreeSet<String>();
-        for (var change : changes) {
-            if (change instanceof Change.PutService(var service)) {
-                inThisCall.add(shortName(service));
-            }
+            // A removal keeps the recorded specs, so that manual changes to the other services remain drift.
+            SpecKey spec = call == Call.REMOVE ? recordedSpec(service) : service.spec();
+            specs.put(shortName(service), spec);
         }
-        return inThisCall.isEmpty() ? changed.isEmpty() : inThisCall.stream().noneMatch(changed::contains);
+        return specs;
     }
 
-    private Stack withRevision(StackRevision revision) {
-        if (openRevision().isPresent()) {
-            var revisions = new ArrayList<>(stack.revisions());
-            revisions.set(revisions.size() - 1, revision);
-            return stack.withRevisions(revisions);
-        }
-        return Restoration.revised(stack, revision);
+    private SpecKey recordedSpec(Service service) {
+        return Release.key(stack.current().orElseThrow(), service.id()).orElse(service.spec());
+    }
+
+    private Stream<NetworkId> ownedNetworks() {
+        return Owners.networks(after)
+                .filter(network -> network.stack().equals(Optional.of(stack.id())))
+                .map(Network::id);
+    }
+
+    private String shortName(Service service) {
+        return Owners.shortName(stack.name(), service.name());
     }
 }

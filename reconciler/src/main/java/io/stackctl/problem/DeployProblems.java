@@ -4,125 +4,171 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.project.ProjectLifecycle;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * Finds failed deploys of stacks, and failed updates of single services. Such a problem is resolved when a later change
- * has succeeded.
+ * Finds failed deploys of stacks, and failed updates of single services. Each check has three possible results: it
+ * reports a problem, it keeps an earlier problem open until the current change has succeeded, or it records nothing,
+ * which resolves an earlier problem.
  */
 final class DeployProblems {
     private static final String KIND = "deploy-failed";
 
-    private DeployProblems() {}
+    private final ClusterState state;
+    private final Problems found;
+
+    private DeployProblems(ClusterState state, Problems found) {
+        this.state = state;
+        this.found = found;
+    }
 
     static void find(ClusterState state, Problems found) {
-        state.stacks().forEach(stack -> Release.of(state, stack).ifPresent(release -> find(release, found)));
-        for (var service : state.services()) {
-            if (!service.removing() && !service.preDeploy() && !(service.progress() instanceof Progress.Settled)) {
-                find(state, service, found);
-            }
+        var problems = new DeployProblems(state, found);
+        for (Stack stack : state.stacks()) {
+            Release.of(state, stack).ifPresent(problems::checkRelease);
+        }
+        for (Service service : state.services()) {
+            problems.checkService(service);
         }
     }
 
-    private static void find(Release release, Problems found) {
-        var revision = release.revision();
-        var id = release.stack().id().value();
-        var name = release.stack().name();
-        // Recognize an automatic rollback by its message, because a short history may not retain the failed revision.
-        long before = revision.number() - 1;
-        if (revision.restores().isPresent() && revision.message().startsWith("revision " + before + " failed")) {
-            var message = revision.message();
-            for (var service : release.services().toList()) {
-                message = withTaskError(release.cluster(), service, message);
-            }
-            found.add(KIND, id, before, name, name, message);
-        } else if (revision.result() != StackRevision.Result.SETTLED) {
-            boolean failed = revision.result() == StackRevision.Result.FAILED;
-            // A revision that waits for its pre-deploy commands has not updated any service yet, so do not blame it for
-            // earlier failures.
-            var cause = (failed ? release.owned() : revision.waits() ? Stream.<Service>empty() : release.services())
-                    .flatMap(service -> (failed
-                                    ? failure(service)
-                                    : Release.failure(service).map(Progress.Paused::why))
-                                    .map(reason -> ": service " + service.name() + ": "
-                                            + withTaskError(release.cluster(), service, reason))
-                                    .stream())
-                    .findFirst();
-            if (failed || cause.isPresent()) {
-                found.add(
-                        KIND,
-                        id,
-                        revision.number(),
-                        name,
-                        name,
-                        "revision " + revision.number() + " failed" + cause.orElse(""));
-            } else {
-                found.addUnresolved(KIND, id);
-            }
-        }
-    }
-
-    private static void find(ClusterState state, Service service, Problems found) {
-        // Skip one-off commands: the client that started one already gets its exit code.
-        if (state.specs().get(service.spec()).flatMap(RunOnce::source).isPresent()) {
+    private void checkRelease(Release release) {
+        StackRevision revision = release.revision();
+        // The history may be too short to retain the failed revision, so the rollback stands in for it.
+        if (revision.origin() instanceof RevisionOrigin.AutomaticRollback(Optional<String> failedTask)) {
+            report(
+                    release,
+                    revision.number() - 1,
+                    revision.message() + taskError(release.services().toList(), failedTask));
             return;
         }
-        var id = service.id().value();
-        var revision = Release.of(state, service).map(Release::revision);
-        boolean inRelease = revision.filter(current -> current.result() != StackRevision.Result.SETTLED)
-                .isPresent();
-        boolean changedAlone = !inRelease
-                && revision.map(current -> service.updatedAt().isAfter(current.at()))
-                        .orElse(true);
-        // A deploy that only restarts a project's exited tasks creates no revision and does not change the service's
-        // update time, so detect its failure separately.
-        boolean restartFailed = !inRelease
-                && Release.failure(service).isPresent()
-                && state.specs()
-                        .get(service.spec())
-                        .filter(ProjectLifecycle::applies)
-                        .isPresent();
-        var failure = failure(service).filter(_ -> changedAlone || restartFailed);
-        if (failure.isPresent()) {
+        if (revision.result() == StackRevision.Result.SETTLED) {
+            return;
+        }
+        Optional<Service> culprit = failedService(release);
+        String message = "revision " + revision.number() + " failed";
+        if (culprit.isPresent()) {
+            report(
+                    release,
+                    revision.number(),
+                    message + ": service " + culprit.get().name() + ": " + describeFailure(culprit.get()));
+        } else if (revision.result() == StackRevision.Result.FAILED) {
+            report(release, revision.number(), message);
+        } else {
+            found.addUnresolved(KIND, release.stack().id().value());
+        }
+    }
+
+    /** The first service whose failure counts against the release. */
+    private static Optional<Service> failedService(Release release) {
+        if (release.revision().result() == StackRevision.Result.FAILED) {
+            return release.owned().filter(DeployProblems::hasFailed).findFirst();
+        }
+        // A revision that waits for its pre-deploy commands has not updated any service, so failures predate it.
+        if (release.revision().waits()) {
+            return Optional.empty();
+        }
+        return release.services().filter(DeployProblems::isPausedByFailure).findFirst();
+    }
+
+    private void report(Release release, long failedRevision, String message) {
+        Stack stack = release.stack();
+        found.add(KIND, stack.id().value(), failedRevision, stack.name(), stack.name(), message);
+    }
+
+    private void checkService(Service service) {
+        if (service.progress() instanceof Progress.Settled
+                || service.removing()
+                || service.preDeploy()
+                || isOneOffCommand(service)) {
+            return;
+        }
+        String id = service.id().value();
+        Optional<StackRevision> revision = Release.of(state, service).map(Release::revision);
+        if (revision.isPresent() && revision.get().result() != StackRevision.Result.SETTLED) {
+            // A failure during a release is reported for the stack.
+            found.addUnresolved(KIND, id);
+            return;
+        }
+        boolean changedAlone =
+                revision.isEmpty() || service.updatedAt().isAfter(revision.get().at());
+        if ((changedAlone && hasFailed(service)) || isFailedProjectRestart(service)) {
             found.add(
                     KIND,
                     id,
                     service.updatedAt().toEpochMilli(),
                     service.name(),
                     OwningStack.of(state, service),
-                    withTaskError(state, service, failure.get()));
-        } else if (inRelease || !(service.progress() instanceof Progress.RolledBack)) {
+                    describeFailure(service));
+            return;
+        }
+        boolean rolloutEnded = service.progress() instanceof Progress.RolledBack;
+        if (!rolloutEnded) {
             found.addUnresolved(KIND, id);
         }
     }
 
-    private static Optional<String> failure(Service service) {
+    /** The client that started a one-off command gets its exit code, so its failure needs no report. */
+    private boolean isOneOffCommand(Service service) {
+        return state.specs().get(service.spec()).flatMap(RunOnce::source).isPresent();
+    }
+
+    /** A deploy that only restarts a project's exited tasks changes neither the revision nor the service's update time. */
+    private boolean isFailedProjectRestart(Service service) {
+        return isPausedByFailure(service)
+                && state.specs()
+                        .get(service.spec())
+                        .filter(ProjectLifecycle::applies)
+                        .isPresent();
+    }
+
+    private static boolean isPausedByFailure(Service service) {
+        return Release.failure(service).isPresent();
+    }
+
+    /** Whether the service is paused, rolling back or rolled back although no user asked for that. */
+    private static boolean hasFailed(Service service) {
         return switch (service.progress()) {
-            case Progress.Paused _ -> Release.failure(service).map(Progress.Paused::why);
+            case Progress.Paused paused -> !paused.asked();
             case Progress.Rolling rolling ->
-                rolling.why().filter(reason -> !reason.endsWith(Progress.RolledBack.ON_REQUEST));
-            case Progress.RolledBack rolledBack -> Optional.of(rolledBack.why()).filter(_ -> rolledBack.failed());
-            case Progress.Settled _ -> Optional.empty();
+                rolling.cause().isPresent() && !rolling.cause().get().isRequested();
+            case Progress.RolledBack rolledBack -> rolledBack.failed();
+            case Progress.Settled _ -> false;
         };
     }
 
-    /** Appends the failed task's error to a rollout's failure reason, which only names the task. */
-    private static String withTaskError(ClusterState state, Service service, String reason) {
-        return reason
-                + state.tasks()
-                        .of(service.id())
-                        .values()
-                        .filter(task -> task.phase().failure()
-                                && reason.contains("task " + task.id().value()))
-                        .max(Comparator.comparing(Task::born))
-                        .map(task -> " (" + TaskFailureCause.of(task) + ")")
-                        .orElse("");
+    private String describeFailure(Service service) {
+        RolloutCause cause = switch (service.progress()) {
+            case Progress.Paused paused -> paused.cause();
+            case Progress.Rolling rolling -> rolling.cause().orElseThrow();
+            case Progress.RolledBack rolledBack -> rolledBack.cause();
+            case Progress.Settled _ ->
+                throw new IllegalArgumentException("service " + service.name() + " has not failed");
+        };
+        return cause.text() + taskError(List.of(service), cause.failedTask());
+    }
+
+    /** The task's error in parentheses, or nothing if none of the services retains it as a failed task. */
+    private String taskError(List<Service> services, Optional<String> taskId) {
+        if (taskId.isEmpty()) {
+            return "";
+        }
+        for (Service service : services) {
+            for (Task task : state.tasks().of(service.id())) {
+                if (task.id().value().equals(taskId.get()) && task.phase().failure()) {
+                    return " (" + TaskFailureCause.of(task) + ")";
+                }
+            }
+        }
+        return "";
     }
 }

@@ -19,11 +19,7 @@ final class PreDeployProgress {
                 .findFirst()
                 .or(() -> new PreDeployDependencies(release).failed());
         if (failed.isPresent()) {
-            cancel(
-                    draft,
-                    release,
-                    "service " + failed.get().name() + ": "
-                            + Release.failure(failed.get()).orElseThrow().why());
+            draft.put(ReleaseCancellation.failed(release, failed.get(), draft.now(), draft.ids()));
             return;
         }
         var rolloutStart = ReleaseTransitions.afterThisTick(draft);
@@ -33,11 +29,7 @@ final class PreDeployProgress {
         switch (planned) {
             case Planned.Accepted(var plan) -> draft.put(plan.changes());
             case Planned.Refused(var reasons) ->
-                cancel(draft, release, reasons.getFirst().sentence());
+                draft.put(ReleaseCancellation.failed(release, reasons.getFirst().sentence(), draft.now(), draft.ids()));
         }
-    }
-
-    private static void cancel(Draft draft, Release release, String reason) {
-        draft.put(ReleaseCancellation.failed(release, reason, draft.now(), draft.ids()));
     }
 }

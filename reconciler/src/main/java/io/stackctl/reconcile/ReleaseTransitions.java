@@ -5,8 +5,10 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.Pruning;
+import io.stackctl.plan.Refusal;
 import io.stackctl.plan.ReleaseUndo;
 import io.stackctl.release.Release;
 import java.util.ArrayList;
@@ -47,19 +49,23 @@ final class ReleaseTransitions {
      */
     static void rollBackFailed(Draft draft) {
         for (var stack : draft.state().stacks()) {
-            Release.of(draft.state(), stack)
-                    .filter(release -> release.revision().result() == StackRevision.Result.FAILED
-                            && release.fallback().isPresent())
-                    .filter(_ -> draft.reconciles(stack.id()))
-                    .ifPresent(release -> rollBack(draft, release));
+            Optional<Release> release = Release.of(draft.state(), stack);
+            if (release.isPresent() && needsRollback(release.get()) && draft.reconciles(stack.id())) {
+                rollBack(draft, release.get());
+            }
         }
     }
 
+    private static boolean needsRollback(Release release) {
+        return release.revision().result() == StackRevision.Result.FAILED
+                && release.fallback().isPresent();
+    }
+
     /** The changes that fail the release, because too many tasks of the service failed. */
-    static List<Change> failRelease(Draft draft, Release release, Service service, String reason) {
+    static List<Change> failRelease(Draft draft, Release release, Service service, RolloutCause cause) {
         return List.of(
                 new Change.PutService(
-                        service.with(new Progress.Paused(Progress.Direction.FORWARD, reason, draft.now()))),
+                        service.with(new Progress.Paused(Progress.Direction.FORWARD, cause, draft.now()))),
                 replaceCurrent(release, release.revision().with(StackRevision.Result.FAILED)));
     }
 
@@ -74,18 +80,21 @@ final class ReleaseTransitions {
     private static void rollBack(Draft draft, Release release) {
         switch (ReleaseUndo.automatic(release, draft.now(), draft.ids(), afterThisTick(draft))) {
             case Planned.Accepted(var plan) -> draft.put(plan.changes());
-            case Planned.Refused(var reasons) -> {
-                var changes = new ArrayList<Change>();
-                release.services()
-                        .forEach(service -> Release.failure(service)
-                                .ifPresent(paused -> changes.add(new Change.PutService(service.with(new Progress.Paused(
-                                        paused.direction(),
-                                        RolloutOutcome.cannotRollBack(paused.why(), reasons),
-                                        paused.at()))))));
-                changes.add(replaceCurrent(release, release.revision().with(StackRevision.Result.PAUSED)));
-                draft.put(changes);
+            case Planned.Refused(var reasons) -> draft.put(pauseAfterRefusedRollback(release, reasons));
+        }
+    }
+
+    private static List<Change> pauseAfterRefusedRollback(Release release, List<Refusal> reasons) {
+        var changes = new ArrayList<Change>();
+        for (Service service : release.services().toList()) {
+            if (service.progress() instanceof Progress.Paused paused && !paused.asked()) {
+                RolloutCause cause = RolloutOutcome.rollbackRefused(paused.cause(), reasons);
+                changes.add(new Change.PutService(
+                        service.with(new Progress.Paused(paused.direction(), cause, paused.at()))));
             }
         }
+        changes.add(replaceCurrent(release, release.revision().with(StackRevision.Result.PAUSED)));
+        return changes;
     }
 
     private static void advance(Draft draft, Release release) {
@@ -100,17 +109,17 @@ final class ReleaseTransitions {
             }
             return;
         }
-        var result = result(release);
-        if (result != revision.result()) {
-            var changes = new ArrayList<>(
-                    result == StackRevision.Result.PAUSED && partlyRolledBack(release)
-                            ? pauseCanaries(draft, release)
-                            : List.<Change>of());
-            changes.add(replaceCurrent(
-                    release,
-                    (result == StackRevision.Result.SETTLED ? withRunningSpecs(release) : revision).with(result)));
-            draft.put(changes);
+        StackRevision.Result result = result(release);
+        if (result == revision.result()) {
+            return;
         }
+        var changes = new ArrayList<Change>();
+        if (result == StackRevision.Result.PAUSED && partlyRolledBack(release)) {
+            changes.addAll(pauseCanaries(draft, release));
+        }
+        StackRevision recorded = result == StackRevision.Result.SETTLED ? withRunningSpecs(release) : revision;
+        changes.add(replaceCurrent(release, recorded.with(result)));
+        draft.put(changes);
     }
 
     private static StackRevision.Result result(Release release) {
@@ -141,9 +150,7 @@ final class ReleaseTransitions {
                 .filter(service -> service.canary().isPresent() && !service.stopped())
                 .flatMap(service -> draft.state().services().get(service.id()).stream())
                 .<Change>map(service -> new Change.PutService(service.with(new Progress.Paused(
-                        Progress.Direction.FORWARD,
-                        "update paused because another service of the release failed",
-                        draft.now()))))
+                        Progress.Direction.FORWARD, new RolloutCause.OtherServiceFailed(), draft.now()))))
                 .toList();
     }
 

@@ -6,10 +6,14 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.reason.RolloutCause.RollbackRefused;
+import io.stackctl.cluster.reason.RolloutCause.TaskFailed;
+import io.stackctl.cluster.reason.RolloutCause.TaskFailed.Action;
 import io.stackctl.plan.Refusal;
 import io.stackctl.plan.ServicePlans;
+import io.stackctl.release.Release;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Rollout;
@@ -17,39 +21,47 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Determines how a rollout ends. The status messages match Docker's. */
+/** Determines how a rollout ends. */
 final class RolloutOutcome {
-    private static final String ROLLED_BACK = "update rolled back";
 
     private RolloutOutcome() {}
 
     /** Returns the changes to the service and its stack after too many of its slots failed. */
     static List<Change> failed(
             Draft draft, Service service, Progress.Rolling rolling, Rollout policy, SlotRolloutStates slots) {
-        var failed = slots.all().stream()
-                .flatMap(slotState -> slotState.failure().stream())
-                .map(task -> task.id().value())
+        String task = firstFailedTask(slots).id().value();
+        if (rolling.direction() == Progress.Direction.BACK) {
+            return pause(draft, service, rolling, slots, new TaskFailed(Action.PAUSE_ROLLBACK, task));
+        }
+        RolloutCause pauseCause = new TaskFailed(Action.PAUSE_UPDATE, task);
+        if (policy.onFailure() != Rollout.OnFailure.ROLLBACK) {
+            return pause(draft, service, rolling, slots, pauseCause);
+        }
+
+        RolloutCause rollbackCause = new TaskFailed(Action.ROLL_BACK_UPDATE, task);
+        Optional<Release> release = RolloutMonitor.releaseToRollBack(draft, service);
+        if (release.isPresent()) {
+            return ReleaseTransitions.failRelease(draft, release.get(), service, rollbackCause);
+        }
+
+        // There is no release to undo, so the service rolls back alone if it can.
+        if (service.previous().isEmpty() || ProjectRollout.restartsSettledSpec(draft, service)) {
+            return pause(draft, service, rolling, slots, pauseCause);
+        }
+        List<Refusal> refusals = ServicePlans.againstRollback(draft.state(), service, draft.now());
+        if (!refusals.isEmpty()) {
+            return pause(draft, service, rolling, slots, rollbackRefused(pauseCause, refusals));
+        }
+        var rollback = new Progress.Rolling(
+                Progress.Direction.BACK, draft.now(), draft.nextBirth(), Optional.of(rollbackCause), rolling.slots());
+        return List.of(new Change.PutService(service.back(service.previous().get(), rollback, draft.now())));
+    }
+
+    private static Task firstFailedTask(SlotRolloutStates slots) {
+        return slots.all().stream()
+                .flatMap(slot -> slot.failure().stream())
                 .findFirst()
                 .orElseThrow();
-        var cause = " due to failure or early termination of task " + failed;
-        if (rolling.direction() == Progress.Direction.BACK) {
-            return pause(draft, service, rolling, slots, "rollback paused" + cause);
-        }
-        var message = ROLLED_BACK + cause;
-        if (policy.onFailure() == Rollout.OnFailure.ROLLBACK) {
-            var release = RolloutMonitor.releaseToRollBack(draft, service);
-            if (release.isPresent()) {
-                return ReleaseTransitions.failRelease(draft, release.get(), service, message);
-            }
-            if (service.previous().isPresent() && !ProjectRollout.restartsSettledSpec(draft, service)) {
-                var refusals = ServicePlans.againstRollback(draft.state(), service, draft.now());
-                return refusals.isEmpty()
-                        ? List.of(new Change.PutService(
-                                startRollback(draft, service, service.previous().get(), rolling.slots(), message)))
-                        : pause(draft, service, rolling, slots, cannotRollBack(message, refusals));
-            }
-        }
-        return pause(draft, service, rolling, slots, "update paused" + cause);
     }
 
     /** Returns the changes after a dependency of a project's service failed. The service's old tasks keep running. */
@@ -60,19 +72,28 @@ final class RolloutOutcome {
             Rollout policy,
             SlotRolloutStates slots,
             StartOrder.UnmetDependency unmet) {
-        var message = "held back by " + unmet.describe();
-        return RolloutMonitor.releaseToRollBack(draft, service)
-                .filter(_ -> policy.onFailure() == Rollout.OnFailure.ROLLBACK)
-                .map(release -> ReleaseTransitions.failRelease(draft, release, service, message))
-                .orElseGet(() -> pause(draft, service, rolling, slots, message));
+        var cause = new RolloutCause.DependencyFailed(unmet.describe());
+        Optional<Release> release = RolloutMonitor.releaseToRollBack(draft, service);
+        if (policy.onFailure() == Rollout.OnFailure.ROLLBACK && release.isPresent()) {
+            return ReleaseTransitions.failRelease(draft, release.get(), service, cause);
+        }
+        return pause(draft, service, rolling, slots, cause);
     }
 
-    /** The status message of a failed update whose rollback the planner refuses. */
-    static String cannotRollBack(String message, List<Refusal> reasons) {
-        var refusal = "; cannot roll back: " + reasons.getFirst().sentence();
-        var failure =
-                message.startsWith(ROLLED_BACK) ? "update paused" + message.substring(ROLLED_BACK.length()) : message;
-        return failure.endsWith(refusal) ? failure : failure + refusal;
+    /** The cause of a failed update that stays paused, because the planner refuses its rollback. */
+    static RolloutCause rollbackRefused(RolloutCause failure, List<Refusal> reasons) {
+        String refusal = reasons.getFirst().sentence();
+        if (failure instanceof RollbackRefused earlier) {
+            var refusals = new ArrayList<>(earlier.refusals());
+            if (!refusals.getLast().equals(refusal)) {
+                refusals.add(refusal);
+            }
+            return new RollbackRefused(earlier.failure(), refusals);
+        }
+        if (failure instanceof TaskFailed(Action action, String task) && action == Action.ROLL_BACK_UPDATE) {
+            return new RollbackRefused(new TaskFailed(Action.PAUSE_UPDATE, task), List.of(refusal));
+        }
+        return new RollbackRefused(failure, List.of(refusal));
     }
 
     /**
@@ -80,10 +101,9 @@ final class RolloutOutcome {
      * stopped.
      */
     private static List<Change> pause(
-            Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots, String message) {
+            Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots, RolloutCause cause) {
         var changes = new ArrayList<Change>();
-        changes.add(
-                new Change.PutService(service.with(new Progress.Paused(rolling.direction(), message, draft.now()))));
+        changes.add(new Change.PutService(service.with(new Progress.Paused(rolling.direction(), cause, draft.now()))));
         for (var slotState : slots.all()) {
             if (slotState.stage() == SlotRolloutState.Stage.IN_WORK
                     && slotState.failure().isEmpty()) {
@@ -93,13 +113,6 @@ final class RolloutOutcome {
             }
         }
         return changes;
-    }
-
-    /** Starts a rollback of the service to the given version. */
-    private static Service startRollback(Draft draft, Service service, SpecVersion version, int slots, String message) {
-        var rollback = new Progress.Rolling(
-                Progress.Direction.BACK, draft.now(), draft.nextBirth(), slots, Optional.of(message));
-        return service.back(version, rollback, draft.now());
     }
 
     /** Completes a rollout that replaces no tasks. Empty if no rollout is in progress. */
@@ -125,13 +138,13 @@ final class RolloutOutcome {
         }
         if (permanentFailures > 0) {
             return Optional.of(
-                    new Progress.Paused(rolling.direction(), describe(permanentFailures, slots), draft.now()));
+                    new Progress.Paused(rolling.direction(), tasksNotStarted(permanentFailures, slots), draft.now()));
         }
         int outdated = slots.count(SlotRolloutState.Stage.OUTDATED);
         if (outdated > 0) {
             int total = slots.all().size();
-            var message = (total - outdated) + " of " + total + " tasks have the new version, as requested";
-            return Optional.of(new Progress.Paused(rolling.direction(), message, draft.now(), true));
+            var cause = new RolloutCause.CanaryReady(total - outdated, total);
+            return Optional.of(new Progress.Paused(rolling.direction(), cause, draft.now(), true));
         }
         return Optional.of(finalProgress(draft, rolling));
     }
@@ -145,7 +158,7 @@ final class RolloutOutcome {
         if (service.stopped() || !(spec.mode() instanceof Mode.Global || spec.mode() instanceof Mode.GlobalJob)) {
             return false;
         }
-        var nodes = draft.state()
+        List<Node> nodes = draft.state()
                 .nodes()
                 .values()
                 .filter(node -> node.availability() == Node.Availability.ACTIVE)
@@ -160,7 +173,7 @@ final class RolloutOutcome {
             case FORWARD -> Progress.SETTLED;
             case BACK ->
                 new Progress.RolledBack(
-                        rolling.why().orElse("rolled back" + Progress.RolledBack.ON_REQUEST), draft.now());
+                        rolling.cause().orElse(new RolloutCause.RollbackRequested(Optional.empty())), draft.now());
         };
     }
 
@@ -176,19 +189,16 @@ final class RolloutOutcome {
         };
     }
 
-    private static String describe(int permanentFailures, SlotRolloutStates slots) {
-        var example = slots.all().stream()
+    private static RolloutCause tasksNotStarted(int count, SlotRolloutStates slots) {
+        SlotRolloutState example = slots.all().stream()
                 .filter(slotState -> slotState.stage() == SlotRolloutState.Stage.FAILED_FOR_GOOD)
                 .findFirst()
                 .orElseThrow();
-        var count = permanentFailures == 1 ? "1 task failed to start" : permanentFailures + " tasks failed to start";
         // The newest task may just be waiting to restart, so prefer the failed task's error.
-        return count
-                + example.failure()
-                        .flatMap(RolloutOutcome::reason)
-                        .or(() -> reason(example.place().newest()))
-                        .map(message -> ": " + message)
-                        .orElse("");
+        Optional<String> error = example.failure()
+                .flatMap(RolloutOutcome::reason)
+                .or(() -> reason(example.place().newest()));
+        return new RolloutCause.TasksNotStarted(count, error);
     }
 
     private static Optional<String> reason(Task task) {

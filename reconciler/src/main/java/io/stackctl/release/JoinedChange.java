@@ -3,11 +3,8 @@ package io.stackctl.release;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 
-/** Identifies the revisions that manual changes add to an unfinished release. Unlike a deploy, such a revision prunes nothing. */
+/** Describes the revisions that manual changes add to an unfinished release. */
 public final class JoinedChange {
-    private static final String PREFIX = "service ";
-    private static final String DURING = " during revision ";
-
     private JoinedChange() {}
 
     /**
@@ -15,14 +12,6 @@ public final class JoinedChange {
      * is a word such as {@code update}.
      */
     public static String message(String command, Service service, StackRevision open) {
-        return PREFIX + command + " " + service.name() + DURING + open.number();
-    }
-
-    /**
-     * Whether a manual change added the revision to an unfinished release. Only its message shows this. No new field is
-     * needed, so this works in every log format.
-     */
-    static boolean isJoinedChange(StackRevision revision) {
-        return revision.message().startsWith(PREFIX) && revision.message().endsWith(DURING + (revision.number() - 1));
+        return "service " + command + " " + service.name() + " during revision " + open.number();
     }
 }

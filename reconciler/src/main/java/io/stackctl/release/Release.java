@@ -7,9 +7,12 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,7 +25,10 @@ import java.util.stream.Stream;
 public record Release(ClusterState cluster, Stack stack, StackRevision revision) {
     /** Empty for a stack that is being removed or has no revision. */
     public static Optional<Release> of(ClusterState cluster, Stack stack) {
-        return stack.current().filter(_ -> !stack.removing()).map(revision -> new Release(cluster, stack, revision));
+        if (stack.removing()) {
+            return Optional.empty();
+        }
+        return stack.current().map(revision -> new Release(cluster, stack, revision));
     }
 
     /** Empty for a service that belongs to no stack. */
@@ -35,15 +41,16 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
             case SETTLED, SUPERSEDED -> ReleaseState.SETTLED;
             case FAILED -> fallback().isPresent() ? ReleaseState.ROLLING_BACK : ReleaseState.FAILED;
             case PAUSED -> services().allMatch(Release::isUnpausedOrCanary) ? ReleaseState.CANARY : ReleaseState.PAUSED;
-            case ROLLING -> {
-                if (revision.waits()) {
-                    yield ReleaseState.PREPARING;
-                }
-                yield revision.restores().isPresent() && services().anyMatch(Release::isRollingBack)
-                        ? ReleaseState.ROLLING_BACK
-                        : ReleaseState.ROLLING;
-            }
+            case ROLLING -> stateWhileRolling();
         };
+    }
+
+    private ReleaseState stateWhileRolling() {
+        if (revision.waits()) {
+            return ReleaseState.PREPARING;
+        }
+        boolean restoring = revision.restores().isPresent() && services().anyMatch(Release::isRollingBack);
+        return restoring ? ReleaseState.ROLLING_BACK : ReleaseState.ROLLING;
     }
 
     public Transition on(ReleaseOperation operation) {
@@ -76,9 +83,8 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
      * prunes it.
      */
     public boolean changes(ServiceId service) {
-        return fallback()
-                .map(before -> !key(before, service).equals(key(service)))
-                .orElse(true);
+        Optional<StackRevision> lastSettled = fallback();
+        return lastSettled.isEmpty() || !key(lastSettled.get(), service).equals(key(service));
     }
 
     /**
@@ -86,13 +92,19 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
      * fails, the release fails.
      */
     public boolean drives(Service service) {
-        return undecided()
-                && key(service.id())
-                        .filter(key -> key.equals(service.spec())
-                                || (!revision.waits()
-                                        && changes(service.id())
-                                        && Scaling.only(cluster.spec(key), cluster.spec(service))))
-                        .isPresent();
+        if (!undecided()) {
+            return false;
+        }
+        Optional<SpecKey> released = key(service.id());
+        if (released.isEmpty()) {
+            return false;
+        }
+        if (released.get().equals(service.spec())) {
+            return true;
+        }
+        // A service that the release has updated stays under its control when an operator scales it.
+        boolean updatedByRelease = !revision.waits() && changes(service.id());
+        return updatedByRelease && Scaling.only(cluster.spec(released.get()), cluster.spec(service));
     }
 
     /** The failure action for a service that the release {@link #drives}. */
@@ -103,13 +115,14 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
     }
 
     private Rollout.OnFailure requestedAction(ServiceSpec spec) {
-        return revision.onFailure()
-                .map(requested -> switch (requested) {
-                    case ROLLBACK -> Rollout.OnFailure.ROLLBACK;
-                    case PAUSE -> Rollout.OnFailure.PAUSE;
-                    case KEEP -> Rollout.OnFailure.CONTINUE;
-                })
-                .orElse(spec.update().onFailure());
+        if (revision.onFailure().isEmpty()) {
+            return spec.update().onFailure();
+        }
+        return switch (revision.onFailure().get()) {
+            case ROLLBACK -> Rollout.OnFailure.ROLLBACK;
+            case PAUSE -> Rollout.OnFailure.PAUSE;
+            case KEEP -> Rollout.OnFailure.CONTINUE;
+        };
     }
 
     /**
@@ -117,11 +130,21 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
      * rollback.
      */
     boolean mustAllowRollback() {
-        return undecided()
-                && (services().anyMatch(service -> service.canary().isPresent())
-                        || revision.rest().flatMap(StackRevision.Rest::canary).isPresent()
-                        || revision.services().values().stream()
-                                .anyMatch(key -> requestedAction(cluster.spec(key)) == Rollout.OnFailure.ROLLBACK));
+        return undecided() && (hasCanary() || rollsBackOnFailure());
+    }
+
+    private boolean hasCanary() {
+        boolean afterPreDeploy =
+                revision.rest().flatMap(StackRevision.Rest::canary).isPresent();
+        return afterPreDeploy || services().anyMatch(service -> service.canary().isPresent());
+    }
+
+    private boolean rollsBackOnFailure() {
+        return specs(revision).anyMatch(spec -> requestedAction(spec) == Rollout.OnFailure.ROLLBACK);
+    }
+
+    private Stream<ServiceSpec> specs(StackRevision of) {
+        return of.services().values().stream().map(cluster::spec);
     }
 
     /** The services of the revision that exist. */
@@ -170,37 +193,40 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
         if (service(key.service()).isPresent()) {
             return false;
         }
-        var name = cluster.spec(key).name();
-        var ports = new ArrayList<>(cluster.spec(key).ports());
-        var before = fallback().orElseThrow();
-        for (var next : stack.revisions()) {
-            if (next.number() <= before.number()) {
+        String name = cluster.spec(key).name();
+        List<PortSpec> ownPorts = new ArrayList<>(cluster.spec(key).ports());
+        StackRevision previous = fallback().orElseThrow();
+        for (StackRevision next : stack.revisions()) {
+            if (next.number() <= previous.number()) {
                 continue;
             }
-            var sameName = next.services().values().stream()
-                    .map(cluster::spec)
-                    .filter(other -> other.name().equals(name))
-                    .findFirst();
-            var earlier = before.services().values();
-            var taken = next.services().values().stream()
-                    .filter(other -> !earlier.contains(other))
-                    .flatMap(other -> cluster.spec(other).ports().stream())
-                    .toList();
-            // Only a limited number of revisions is kept, so those that gave the service its port, or reassigned the
-            // port, may be gone. If revisions are missing and any ports are involved, assume that the port was
-            // reassigned.
-            boolean gap = next.number() > before.number() + 1;
-            if (sameName.isPresent()) {
-                ports.addAll(sameName.get().ports());
-            } else if (gap
-                    ? !(ports.isEmpty() && taken.isEmpty())
-                    : !JoinedChange.isJoinedChange(next)
-                            && taken.stream().anyMatch(port -> ports.stream().anyMatch(port::overlaps))) {
+            Optional<ServiceSpec> ownSpec =
+                    specs(next).filter(spec -> spec.name().equals(name)).findFirst();
+            if (ownSpec.isPresent()) {
+                ownPorts.addAll(ownSpec.get().ports());
+            } else if (mayHaveReassigned(ownPorts, previous, next)) {
                 return true;
             }
-            before = next;
+            previous = next;
         }
         return false;
+    }
+
+    /** Whether a deploy after {@code previous}, up to {@code next}, may have given one of the ports to another service. */
+    private boolean mayHaveReassigned(List<PortSpec> ports, StackRevision previous, StackRevision next) {
+        List<PortSpec> portsOfNewSpecs = next.services().values().stream()
+                .filter(key -> !previous.services().containsValue(key))
+                .flatMap(key -> cluster.spec(key).ports().stream())
+                .toList();
+        boolean historyHasGap = next.number() > previous.number() + 1;
+        if (historyHasGap) {
+            // The revisions that would show it are no longer retained, so assume it if any port is involved.
+            return !ports.isEmpty() || !portsOfNewSpecs.isEmpty();
+        }
+        if (next.origin() instanceof RevisionOrigin.ManualChange) {
+            return false;
+        }
+        return portsOfNewSpecs.stream().anyMatch(port -> ports.stream().anyMatch(port::overlaps));
     }
 
     private static boolean isUnpausedOrCanary(Service service) {

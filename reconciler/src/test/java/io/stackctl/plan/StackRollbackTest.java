@@ -24,7 +24,7 @@ class StackRollbackTest {
     }
 
     @Test
-    void rollingBackCreatesANewRevisionThatRestoresTheNewestThatSettledBefore() {
+    void aRollbackCreatesARevisionThatRestoresTheLastSettledOne() {
         deploy("app:1");
         deploy("app:2");
 
@@ -50,7 +50,7 @@ class StackRollbackTest {
     }
 
     @Test
-    void aNumberThatIsNotKeptIsRefusedWithThoseThatAre() {
+    void anUnknownRevisionIsRefusedWithTheRetainedNumbers() {
         deploy("app:1");
         deploy("app:2");
         assertThat(((Planned.Refused) rollback(Optional.of(7L))).reasons())
@@ -58,14 +58,14 @@ class StackRollbackTest {
     }
 
     @Test
-    void theFirstRevisionHasNothingToGoBackTo() {
+    void theFirstRevisionCannotBeRolledBack() {
         deploy("app:1");
         assertThat(((Planned.Refused) rollback(Optional.empty())).reasons())
                 .containsExactly(new Refusal.NothingToGoBackTo("demo"));
     }
 
     @Test
-    void aReviewedPlanIsCarriedOutAndAnyOtherIsStale() {
+    void onlyTheReviewedPlanIsApplied() {
         deploy("app:1");
         var stack = Specs.stack("demo", Specs.service("demo_web"));
         var reviewed = ((Planned.Accepted) plan(stack, Optional.empty())).plan().id();

@@ -11,6 +11,7 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,7 +93,7 @@ class StepwiseDeployTest {
     }
 
     @Test
-    void aCallBehindAStackThatSettledQuicklyIsStillOfTheSameDeploy() {
+    void aCallJoinsARevisionThatHasJustSettled() {
         deploys.settle();
         create("demo_worker");
         assertThat(stack().revisions()).hasSize(1);
@@ -117,7 +118,7 @@ class StepwiseDeployTest {
     }
 
     @Test
-    void aCallAfterThatBeginsAnother() {
+    void aCallAfterTheDeployHasSettledCreatesANewRevision() {
         deploys.settle();
         var spec = deploys.state().spec(service("demo_web"));
         join(update("demo_web", spec.withForceUpdate(1)));
@@ -129,7 +130,7 @@ class StepwiseDeployTest {
     }
 
     @Test
-    void theSameAgainIsNoRevision() {
+    void anUnchangedSpecCreatesNoRevision() {
         deploys.settle();
         var before = deploys.state();
         join(update("demo_web", before.spec(service("demo_web"))));
@@ -138,7 +139,7 @@ class StepwiseDeployTest {
     }
 
     @Test
-    void aServiceThatGoesLeavesTheRevisionAndTheLastOneTakesTheStackAlong() {
+    void removingAServiceUpdatesTheRevisionAndRemovingTheLastRemovesTheStack() {
         deploys.settle();
         remove("demo_cache");
         assertThat(stack().revisions().getLast().services().keySet()).containsExactly("web");
@@ -148,7 +149,7 @@ class StepwiseDeployTest {
     }
 
     @Test
-    void aStackThatWasDeployedAtOnceKeepsItsRevisionWhenOneServiceGoes() {
+    void removingAServiceKeepsTheRevisionOfAnAtomicDeploy() {
         deploys.deploy(Specs.stack(
                 "shop",
                 Specs.service("shop_web").withNetworks(List.of()),
@@ -162,7 +163,7 @@ class StepwiseDeployTest {
     }
 
     @Test
-    void labelsAreAllThatChangesOfASecret() {
+    void updatingASecretChangesOnlyItsLabels() {
         var secret = deploys.state().secrets().values().findFirst().orElseThrow();
         var changed = (ContentPlans.Outcome.Accepted) ContentLabels.plan(
                 deploys.state(), ObjectKind.SECRET, secret.id().value(), Immutable.emptyMap());
@@ -171,5 +172,19 @@ class StepwiseDeployTest {
         assertThat(deploys.state().secrets().get(secret.id())).contains(secret.with(Immutable.emptyMap()));
         assertThat(ContentLabels.plan(deploys.state(), ObjectKind.SECRET, "nosuch", Immutable.emptyMap()))
                 .isInstanceOf(ContentPlans.Outcome.Refused.class);
+    }
+
+    @Test
+    void aCallDoesNotJoinARevisionThatOnlyHasTheSameMessage() {
+        deploys.settle();
+        join(update("demo_web", deploys.state().spec(service("demo_web")).withForceUpdate(1)));
+        var context = new PlanContext(
+                Deploys.NOW, deploys.context().ids(), "alice", StepwiseDeploy.MESSAGE, Optional.empty());
+        var rollback = (Planned.Accepted) StackRollback.plan(deploys.state(), "demo", Optional.of(1L), context);
+        deploys.apply(rollback.plan().changes());
+
+        create("demo_worker");
+
+        assertThat(stack().revisions()).extracting(StackRevision::number).containsExactly(1L, 2L, 3L, 4L);
     }
 }

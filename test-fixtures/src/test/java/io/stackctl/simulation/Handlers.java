@@ -5,6 +5,8 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.node.control.api.DiscoveredVolumes;
 import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.node.control.loop.Request;
@@ -12,7 +14,9 @@ import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.plan.Planned;
+import io.stackctl.plan.StepwiseDeploy;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.view.StackPhase;
 import io.stackctl.volume.VolumeAdoption;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.SpecCodec;
@@ -33,6 +37,9 @@ import java.util.TreeMap;
 
 /** Runs a manager's real request handlers, from the client's message on, against the simulated cluster. */
 final class Handlers {
+    /** The end of the message of every requested rollback. */
+    static final String FAILED_QA = " failed QA";
+
     static final String CREDENTIALS = "c2VjcmV0";
     static final Duration PROJECT_TIMEOUT = Duration.ofSeconds(45);
 
@@ -85,12 +92,25 @@ final class Handlers {
         return error.isEmpty();
     }
 
+    /** A {@code -m} message that imitates one that the cluster writes. It must have no effect. */
+    String misleadingMessage(String stack, boolean rollback) {
+        long current = StackPhase.find(world.leader.withPendingRequests(), stack, false)
+                .flatMap(Stack::current)
+                .map(StackRevision::number)
+                .orElse(0L);
+        if (rollback) {
+            return "revision " + current + FAILED_QA;
+        }
+        return current % 2 == 0 ? StepwiseDeploy.MESSAGE : "service update web during revision " + current;
+    }
+
     Optional<StackRequests.Deployed> deploy(OperatorCommand.Deploy deploy) {
         var file = deploy.file();
         var message = DeployRequest.newBuilder()
                 .setRequestId(id().value())
                 .setStack(SpecCodec.toMessage(file.spec()))
                 .setResolveImage(ResolveImageMessage.RESOLVE_IMAGE_ALWAYS)
+                .setMessage(misleadingMessage(file.spec().name(), false))
                 .setPrune(deploy.prune())
                 .setAllowPending(deploy.allowPending())
                 .setCanary(deploy.canary())

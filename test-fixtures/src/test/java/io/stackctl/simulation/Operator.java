@@ -184,7 +184,11 @@ final class Operator {
     private boolean rollback(String stack, int to) {
         boolean aborts = to == 0 && isOpen(stack);
         var begun = handlers.query(new StackRequests.Rollback(
-                handlers.id(), stack, Optional.of((long) to).filter(_ -> to > 0), "", ""));
+                handlers.id(),
+                stack,
+                Optional.of((long) to).filter(_ -> to > 0),
+                "",
+                handlers.misleadingMessage(stack, true)));
         begun.ifPresent(reply -> ledger.planned(reply.plan().orElseThrow()));
         begun.ifPresent(reply -> model(stack).rolledBack(reply.plan().orElseThrow(), aborts));
         return begun.isPresent();

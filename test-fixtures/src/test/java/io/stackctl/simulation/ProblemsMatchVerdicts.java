@@ -31,8 +31,12 @@ final class ProblemsMatchVerdicts implements Invariant {
         var problems = Problems.of(world.state, world.now).active().stream()
                 .filter(problem -> problem.stack().equals(stack))
                 .toList();
+        Violation.unless(
+                problems.stream().noneMatch(problem -> problem.message().contains(Handlers.FAILED_QA)),
+                "an operator's message is reported as a problem: %s",
+                problems);
         // Stopping a service fails the wait of a client, but an operator has asked for it.
-        if ((verdict instanceof Verdict.Failed(var why) && !why.contains("because the service was stopped"))
+        if ((verdict instanceof Verdict.Failed(var why, var _) && !why.contains("because the service was stopped"))
                 || verdict instanceof Verdict.RolledBack) {
             Violation.unless(!problems.isEmpty(), "no problem is found for %s", verdict);
         }

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.plan.PlanContext;
+import io.stackctl.plan.Planned;
+import io.stackctl.plan.StackRollback;
 import io.stackctl.problem.NotificationQueue;
 import io.stackctl.problem.Problems;
 import io.stackctl.spec.Mode;
@@ -88,6 +91,17 @@ class ProblemsTest {
         steps.accepted(new OperatorCommand.Drain(0, true));
         scenario.finish();
         assertThat(webhook.queue()).isEmpty();
+    }
+
+    @Test
+    void aRollbackMessageThatMentionsAFailureRaisesNoAlarm() {
+        steps.deploy("web good:1");
+        steps.deploy("web good:2");
+        var context = new PlanContext(world.now, world.leader::newId, "user", "revision 2 failed QA", Optional.empty());
+        var rollback = (Planned.Accepted) StackRollback.plan(world.state, "a", Optional.empty(), context);
+        assertThat(Problems.of(world.state.with(rollback.plan().changes()), world.now)
+                        .active())
+                .isEmpty();
     }
 
     @Test

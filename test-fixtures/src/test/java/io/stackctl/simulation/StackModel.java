@@ -283,8 +283,8 @@ final class StackModel implements Invariant {
                 waiting.deploy().ifPresent(deploy -> fileRuns(deploy.file()));
                 canary = waiting.deploy();
             }
-            case Verdict.RolledBack(var why) -> rolledBack(waiting, why);
-            case Verdict.Failed(var why) -> failed(waiting, why);
+            case Verdict.RolledBack(var why, var _) -> rolledBack(waiting, why);
+            case Verdict.Failed(var why, var _) -> failed(waiting, why);
             case Verdict.Superseded _, Verdict.Removed _ -> {}
         }
         this.verdict = Optional.of(verdict);

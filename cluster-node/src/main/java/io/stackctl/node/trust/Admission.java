@@ -4,6 +4,8 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.wire.ProblemTrailer;
+import io.stackctl.wire.proto.ProblemKind;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
@@ -111,7 +113,7 @@ final class Admission {
                         : UnknownNodeErrors.refusal(subject.node(), current));
         boolean manager = subject.role() == Node.Role.MANAGER && node.role() == Node.Role.MANAGER;
         if (access == Access.OPERATOR && !manager) {
-            throw refused(Status.PERMISSION_DENIED, "Permission denied: node " + subject.node() + " is not a manager");
+            throw notAManager(subject);
         }
         return new Caller.Member(subject.node(), manager ? Node.Role.MANAGER : Node.Role.WORKER, host);
     }
@@ -151,7 +153,7 @@ final class Admission {
 
     private static Caller peer(Subject subject, ClusterState current, String host) throws StatusException {
         if (!subject.mayBeManager(current)) {
-            throw refused(Status.PERMISSION_DENIED, "Permission denied: node " + subject.node() + " is not a manager");
+            throw notAManager(subject);
         }
         return new Caller.Member(subject.node(), Node.Role.MANAGER, host);
     }
@@ -197,5 +199,11 @@ final class Admission {
 
     private static StatusException refused(Status status, String message) {
         return status.withDescription(message).asException();
+    }
+
+    private static StatusException notAManager(Subject subject) {
+        return Status.PERMISSION_DENIED
+                .withDescription("Permission denied: node " + subject.node() + " is not a manager")
+                .asException(ProblemTrailer.of(ProblemKind.PROBLEM_KIND_CALLER_NOT_A_MANAGER));
     }
 }

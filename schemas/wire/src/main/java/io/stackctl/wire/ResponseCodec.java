@@ -4,6 +4,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
@@ -16,6 +17,7 @@ import io.stackctl.wire.proto.ServiceMessage;
 import io.stackctl.wire.proto.ServiceSpecMessage;
 import io.stackctl.wire.proto.StackMessage;
 import io.stackctl.wire.proto.TaskMessage;
+import java.util.SortedMap;
 
 /**
  * Decodes a manager's responses to the CLI. The manager has already removed the fields that the CLI does not know
@@ -55,5 +57,12 @@ public final class ResponseCodec {
 
     public static Node node(NodeMessage message) throws DecodeException {
         return Decoding.decodeValues(message, NodeCodec::read);
+    }
+
+    /** The registry's error for each image whose digest could not be resolved. An older daemon sends only warnings. */
+    public static SortedMap<String, String> unresolvedImages(PlanMessage plan) throws DecodeException {
+        return plan.getUnresolvedImagesCount() > 0
+                ? Pairs.fromMessages(plan.getUnresolvedImagesList())
+                : LegacyText.unresolvedImages(plan.getWarningsList());
     }
 }

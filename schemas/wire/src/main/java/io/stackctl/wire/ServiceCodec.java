@@ -7,6 +7,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.proto.DueMessage;
 import io.stackctl.wire.proto.PausedMessage;
@@ -17,6 +18,7 @@ import io.stackctl.wire.proto.RollingMessage;
 import io.stackctl.wire.proto.ServiceMessage;
 import io.stackctl.wire.proto.SettledMessage;
 import io.stackctl.wire.proto.TaskAddressMessage;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Converts services and their rollout progress to and from messages. */
@@ -100,12 +102,14 @@ public final class ServiceCodec {
                 message.setPaused(PausedMessage.newBuilder()
                                 .setDirection(DIRECTION.toMessage(paused.direction()))
                                 .setWhy(paused.why())
+                                .setCause(RolloutCauseCodec.toMessage(paused.cause()))
                                 .setAt(Scalars.toMessage(paused.at()))
                                 .setAsked(paused.asked()))
                         .build();
             case Progress.RolledBack rolledBack ->
                 message.setRolledBack(RolledBackMessage.newBuilder()
                                 .setWhy(rolledBack.why())
+                                .setCause(RolloutCauseCodec.toMessage(rolledBack.cause()))
                                 .setAt(Scalars.toMessage(rolledBack.at())))
                         .build();
         };
@@ -119,13 +123,19 @@ public final class ServiceCodec {
                 var paused = message.getPaused();
                 yield new Progress.Paused(
                         DIRECTION.fromMessage(paused.getDirection()),
-                        paused.getWhy(),
+                        paused.hasCause()
+                                ? RolloutCauseCodec.read(paused.getCause())
+                                : LegacyText.rolloutCause(paused.getWhy()),
                         Scalars.fromMessage(paused.getAt()),
                         paused.getAsked());
             }
             case ROLLED_BACK -> {
                 var rolledBack = message.getRolledBack();
-                yield new Progress.RolledBack(rolledBack.getWhy(), Scalars.fromMessage(rolledBack.getAt()));
+                yield new Progress.RolledBack(
+                        rolledBack.hasCause()
+                                ? RolloutCauseCodec.read(rolledBack.getCause())
+                                : LegacyText.rolloutCause(rolledBack.getWhy()),
+                        Scalars.fromMessage(rolledBack.getAt()));
             }
             case PROGRESS_NOT_SET -> throw DecodeException.fromNewerVersion("a service's progress of an unknown kind");
         };
@@ -137,7 +147,7 @@ public final class ServiceCodec {
                 .setStartedAt(Scalars.toMessage(rolling.startedAt()))
                 .setBorn(KeyCodec.toMessage(rolling.born()))
                 .setSlots(rolling.slots());
-        rolling.why().ifPresent(message::setWhy);
+        rolling.cause().ifPresent(cause -> message.setWhy(cause.text()).setCause(RolloutCauseCodec.toMessage(cause)));
         return message.build();
     }
 
@@ -146,7 +156,9 @@ public final class ServiceCodec {
                 DIRECTION.fromMessage(message.getDirection()),
                 Scalars.fromMessage(message.getStartedAt()),
                 KeyCodec.read(message.getBorn()),
-                message.getSlots(),
-                Decoding.when(message.hasWhy(), message.getWhy()));
+                message.hasCause()
+                        ? Optional.of(RolloutCauseCodec.read(message.getCause()))
+                        : Decoding.when(message.hasWhy(), message.getWhy(), LegacyText::rolloutCause),
+                message.getSlots());
     }
 }

@@ -7,7 +7,10 @@ import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.view.StackPhase;
+import io.stackctl.wire.proto.RevisionOriginMessage;
 import io.stackctl.wire.proto.StackMessage;
 import io.stackctl.wire.proto.StackOnFailureMessage;
 import io.stackctl.wire.proto.StackPhaseMessage;
@@ -15,6 +18,7 @@ import io.stackctl.wire.proto.StackRestMessage;
 import io.stackctl.wire.proto.StackResultMessage;
 import io.stackctl.wire.proto.StackRevisionMessage;
 import io.stackctl.wire.proto.StackServiceMessage;
+import io.stackctl.wire.proto.StackStatusMessage;
 import java.util.Optional;
 
 /** Converts stacks and their revisions to and from messages. */
@@ -65,6 +69,7 @@ public final class StackCodec {
                 .setAuthor(revision.author())
                 .setMessage(revision.message())
                 .setCaller(revision.caller())
+                .setOrigin(originToMessage(revision.origin()))
                 .setResult(RESULT.toMessage(revision.result()));
         revision.gitRevision().ifPresent(message::setGitRevision);
         revision.restores().ifPresent(message::setRestores);
@@ -101,7 +106,43 @@ public final class StackCodec {
                 onFailure(message.getOnFailure()),
                 Decoding.when(message.hasRest(), message.getRest(), StackCodec::rest),
                 message.getCaller(),
-                Decoding.when(message.hasDeadline(), message.getDeadline(), Scalars::fromMessage));
+                Decoding.when(message.hasDeadline(), message.getDeadline(), Scalars::fromMessage),
+                message.hasOrigin()
+                        ? origin(message.getOrigin())
+                        : LegacyText.revisionOrigin(message.getNumber(), message.getMessage(), message.hasRestores()));
+    }
+
+    public static RevisionOriginMessage originToMessage(RevisionOrigin origin) {
+        var kind = switch (origin) {
+            case RevisionOrigin.Requested _ -> RevisionOriginMessage.Kind.REQUESTED;
+            case RevisionOrigin.Imported _ -> RevisionOriginMessage.Kind.IMPORTED;
+            case RevisionOrigin.DockerApi _ -> RevisionOriginMessage.Kind.DOCKER_API;
+            case RevisionOrigin.ManualChange _ -> RevisionOriginMessage.Kind.MANUAL_CHANGE;
+            case RevisionOrigin.AutomaticRollback _ -> RevisionOriginMessage.Kind.AUTOMATIC_ROLLBACK;
+        };
+        var message = RevisionOriginMessage.newBuilder().setKind(kind);
+        origin.failedTask().ifPresent(message::setFailedTask);
+        return message.build();
+    }
+
+    private static RevisionOrigin origin(RevisionOriginMessage message) throws DecodeException {
+        return switch (message.getKind()) {
+            case REQUESTED -> new RevisionOrigin.Requested();
+            case IMPORTED -> new RevisionOrigin.Imported();
+            case DOCKER_API -> new RevisionOrigin.DockerApi();
+            case MANUAL_CHANGE -> new RevisionOrigin.ManualChange();
+            case AUTOMATIC_ROLLBACK ->
+                new RevisionOrigin.AutomaticRollback(Decoding.when(message.hasFailedTask(), message.getFailedTask()));
+            case UNSPECIFIED, UNRECOGNIZED ->
+                throw DecodeException.fromNewerVersion("a revision origin of an unknown kind");
+        };
+    }
+
+    /** The ID of the task whose failure caused the stack's automatic rollback. */
+    public static Optional<String> failedTask(StackStatusMessage status) throws DecodeException {
+        return status.hasOrigin()
+                ? origin(status.getOrigin()).failedTask()
+                : LegacyText.failedTask(status.getWhyBack());
     }
 
     private static StackRestMessage toMessage(StackRevision.Rest rest) {

@@ -109,7 +109,8 @@ final class LocalOnlyImages {
             Responses.Preview plan, List<ServiceSpec> deployed, Consumer<String> notices) {
         var reasons = new TreeMap<String, String>();
         withDigest.forEach((image, platforms) -> {
-            var reason = reason(plan, image);
+            Optional<String> reason =
+                    Optional.ofNullable(plan.unresolvedImages().get(image)).map(String::strip);
             if (reason.isEmpty()
                     || deployed.stream()
                             .anyMatch(spec -> spec.container().image().startsWith(image + "@"))) {
@@ -127,14 +128,5 @@ final class LocalOnlyImages {
             }
         });
         return reasons;
-    }
-
-    private static Optional<String> reason(Responses.Preview plan, String image) {
-        var start = "cannot resolve the digest of image " + image + " for ";
-        return plan.warnings().stream()
-                .filter(warning -> warning.startsWith(start))
-                .map(warning -> warning.substring(warning.indexOf(": ", start.length()) + 1)
-                        .strip())
-                .findFirst();
     }
 }

@@ -56,7 +56,8 @@ public final class ResponseMessages {
                 services(message.getServicesList()),
                 nodes(message.getNodesList()),
                 Nanos.instant(message.getAt()),
-                message.hasWhyBack() ? Optional.of(message.getWhyBack()) : Optional.empty());
+                message.hasWhyBack() ? Optional.of(message.getWhyBack()) : Optional.empty(),
+                StackCodec.failedTask(message));
     }
 
     static List<ServiceState> services(List<ServiceStateMessage> messages) throws DecodeException {
@@ -108,7 +109,10 @@ public final class ResponseMessages {
 
     static Responses.Preview preview(PlanMessage reply) throws DecodeException {
         return new Responses.Preview(
-                ResponseCodec.plan(reply), List.copyOf(reply.getWarningsList()), List.copyOf(reply.getUncheckedList()));
+                ResponseCodec.plan(reply),
+                List.copyOf(reply.getWarningsList()),
+                List.copyOf(reply.getUncheckedList()),
+                ResponseCodec.unresolvedImages(reply));
     }
 
     static Responses.ServiceChangeResult service(ServiceReply reply) throws DecodeException {

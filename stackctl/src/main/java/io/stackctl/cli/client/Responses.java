@@ -38,7 +38,11 @@ public final class Responses {
             List<DataLoss> dataLoss) {}
 
     /** The plan of a deploy. {@code warnings} and {@code uncheckedServices} are as in {@link DeployResult}. */
-    public record Preview(StackPlan plan, List<String> warnings, List<String> uncheckedServices) {}
+    public record Preview(
+            StackPlan plan,
+            List<String> warnings,
+            List<String> uncheckedServices,
+            SortedMap<String, String> unresolvedImages) {}
 
     /**
      * The result of creating or updating a service.

@@ -15,6 +15,7 @@ import io.stackctl.cluster.Trust;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.Pairs;
+import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DescribeClusterRequest;
@@ -27,6 +28,7 @@ import io.stackctl.wire.proto.MoveNodeRequest;
 import io.stackctl.wire.proto.NodeProbesGrpc;
 import io.stackctl.wire.proto.ProbeHostsRequest;
 import io.stackctl.wire.proto.ProbeNodesRequest;
+import io.stackctl.wire.proto.ProblemKind;
 import io.stackctl.wire.proto.RemoveNodeRequest;
 import io.stackctl.wire.proto.RotateRootRequest;
 import io.stackctl.wire.proto.UnlockClusterRequest;
@@ -209,21 +211,26 @@ public final class SwarmClient {
         update.role().map(NodeCodec::toMessage).ifPresent(request::setRole);
         boolean demotesItself = update.role().equals(Optional.of(Node.Role.WORKER)) && isConnectedManager(node);
         var attempts = new AtomicInteger();
-        try {
-            return Calls.withRetries(() -> {
-                attempts.incrementAndGet();
+        return Calls.withRetries(() -> {
+            boolean isRetry = attempts.incrementAndGet() > 1;
+            try {
                 return control().updateNode(request.build()).getChanged();
-            });
-        } catch (ClusterException refused) {
-            // A demotion closes the node's connections, which can lose the reply. The retry is then refused because the
-            // node is no longer a manager, which means that the demotion succeeded.
-            boolean notManager = refused.reason() == ClusterException.Reason.NO_CLUSTER
-                    || String.valueOf(refused.getMessage()).endsWith(" is not a manager");
-            if (demotesItself && attempts.get() > 1 && notManager) {
-                return true;
+            } catch (StatusRuntimeException refused) {
+                // A demotion closes the node's connections, which can lose the reply. The retry is then refused because
+                // the node is no longer a manager, which means that the demotion succeeded.
+                if (demotesItself && isRetry && isNotManagerError(refused)) {
+                    return true;
+                }
+                throw refused;
             }
-            throw refused;
-        }
+        });
+    }
+
+    private static boolean isNotManagerError(StatusRuntimeException refused) {
+        ProblemKind kind = ProblemTrailer.kind(refused);
+        return kind == ProblemKind.PROBLEM_KIND_NOT_A_MANAGER
+                || kind == ProblemKind.PROBLEM_KIND_NO_CLUSTER
+                || kind == ProblemKind.PROBLEM_KIND_CALLER_NOT_A_MANAGER;
     }
 
     /** Whether the ID or hostname refers to the manager that this client is connected to. False if that cannot be determined. */

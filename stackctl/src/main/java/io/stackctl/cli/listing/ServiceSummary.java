@@ -98,8 +98,8 @@ public final class ServiceSummary {
                 line(" Started:\t" + Cells.lowercaseAgo(rolling.startedAt(), now));
                 line(" Message:\t" + rolling.why().orElse("update in progress"));
             }
-            case Progress.Paused(var _, var reason, var at, var _) -> completion(reason, at, now);
-            case Progress.RolledBack(var reason, var at) -> completion(reason, at, now);
+            case Progress.Paused(var _, var cause, var at, var _) -> completion(cause.text(), at, now);
+            case Progress.RolledBack(var cause, var at) -> completion(cause.text(), at, now);
         }
     }
 

@@ -9,29 +9,26 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.problem.ProblemLimits;
 import io.stackctl.view.StackPhase;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * Whether a service needs an operator's attention, and why. Unlike a {@link ServiceView}, it is not tied to a deploy.
  *
- * @param state the state in a few words, such as {@code update failed}
  * @param reason the cause of the state; empty if there is nothing to explain
  * @param failedTask the failed task whose log explains the state
  * @param since when the problem began, as far as the retained tasks show; empty if there is no problem
  */
 public record ServiceHealth(
-        Level level, String state, String reason, Optional<Task> failedTask, Optional<Instant> since) {
-    /** Matches the part of a rollout's status message that names the failed task but not its error. */
-    private static final Pattern FAILED_TASK =
-            Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
+        Level level, State state, String reason, Optional<Task> failedTask, Optional<Instant> since) {
 
     /** The waiting reason of a task that the scheduler has not tried to place yet. */
     private static final String RESTART_DELAY = "waiting for the restart delay";
@@ -49,13 +46,49 @@ public record ServiceHealth(
         IDLE
     }
 
+    /** What the service is doing, or what is wrong with it. */
+    public enum State {
+        QUARANTINED,
+        FAILED,
+        FAILED_TO_START,
+        UPDATE_FAILED,
+        ROLLBACK_FAILED,
+        LAST_RUN_FAILED,
+        CANNOT_BE_PLACED,
+        CANNOT_START,
+        CANNOT_STOP,
+        RESTARTING,
+        UNHEALTHY,
+        DEGRADED,
+        WAITING,
+        ROLLING_BACK,
+        ROLLED_BACK,
+        CANARY,
+        PAUSED,
+        STARTING,
+        UPDATING,
+        STOPPING,
+        REMOVING,
+        HEALTHY,
+        RUNNING,
+        SCHEDULED,
+        COMPLETED,
+        SCALED_TO_0,
+        STOPPED;
+
+        /** The state in a few words, such as {@code update failed}. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
+
     public static ServiceHealth of(ServiceState service, List<Node> nodes, Instant now) {
         var status = new StackStatus(
                 Revision.ZERO, "", StackPhase.SETTLED, 0, List.of(service), nodes, now, Optional.empty());
         return new Assessment(service, nodes, now, SlotView.of(status, service), Replicas.of(service, nodes)).health();
     }
 
-    private ServiceHealth(Level level, String state, String reason, Optional<Task> failedTask) {
+    private ServiceHealth(Level level, State state, String reason, Optional<Task> failedTask) {
         this(
                 level,
                 state,
@@ -68,7 +101,7 @@ public record ServiceHealth(
         return new ServiceHealth(level, state, reason, failedTask, Optional.of(start));
     }
 
-    private static ServiceHealth withoutTask(Level level, String state, String reason) {
+    private static ServiceHealth withoutTask(Level level, State state, String reason) {
         return new ServiceHealth(level, state, TaskDescriptions.oneLine(reason), Optional.empty());
     }
 
@@ -78,79 +111,94 @@ public record ServiceHealth(
             if (service.quarantine().isPresent()) {
                 return withoutTask(
                                 Level.FAILED,
-                                "quarantined",
+                                State.QUARANTINED,
                                 service.quarantine().get().explanation())
                         .withSince(service.quarantine().get().since());
             }
             if (service.service().removing()) {
-                return withoutTask(Level.BUSY, "removing", "");
+                return withoutTask(Level.BUSY, State.REMOVING, "");
             }
             if (service.service().stopped()) {
                 return service.tasks().stream().anyMatch(Task::alive)
-                        ? withoutTask(Level.BUSY, "stopping", "")
-                        : withoutTask(Level.IDLE, "stopped", "");
+                        ? withoutTask(Level.BUSY, State.STOPPING, "")
+                        : withoutTask(Level.IDLE, State.STOPPED, "");
             }
-            return switch (service.service().progress()) {
-                case Progress.Paused paused
-                when paused.asked() ->
-                    taskProblem()
-                            .orElseGet(() -> withoutTask(Level.HELD, HeldUpdates.state(service), paused.why())
-                                    .withSince(paused.at()));
-                case Progress.Paused paused -> failedRollout(paused).withSince(paused.at());
+            Progress progress = service.service().progress();
+            if (progress instanceof Progress.Paused paused && !paused.asked()) {
+                return failedRollout(paused).withSince(paused.at());
+            }
+            // A problem of the tasks outranks every other state of a rollout.
+            Optional<ServiceHealth> taskProblem = taskProblem();
+            if (taskProblem.isPresent()) {
+                return taskProblem.get();
+            }
+            return switch (progress) {
+                case Progress.Paused paused -> healthWhileHeld(paused);
                 case Progress.Rolling rolling
-                when rolling.direction() == Progress.Direction.BACK ->
-                    taskProblem()
-                            .orElseGet(() -> rolling.why()
-                                    .filter(FAILED_TASK.asPredicate())
-                                    .map(message -> withTaskCause(Level.WARNING, "rolling back", message)
-                                            .withSince(rolling.startedAt()))
-                                    .orElseGet(() -> withoutTask(Level.BUSY, "rolling back", waitReason())));
-                case Progress.Rolling _ -> taskProblem().orElseGet(this::healthDuringRollout);
-                case Progress.RolledBack rolledBack
-                when rolledBack.failed() ->
-                    taskProblem()
-                            .orElseGet(() -> withTaskCause(Level.WARNING, "rolled back", rolledBack.why())
-                                    .withSince(rolledBack.at()));
-                case Progress.RolledBack _, Progress.Settled _ -> taskProblem().orElseGet(this::healthWhenSettled);
+                when rolling.direction() == Progress.Direction.BACK -> healthDuringRollback(rolling);
+                case Progress.Rolling _ -> healthDuringRollout();
+                case Progress.RolledBack(var cause, var at)
+                when !cause.isRequested() ->
+                    explain(Level.WARNING, State.ROLLED_BACK, cause).withSince(at);
+                case Progress.RolledBack _, Progress.Settled _ -> healthWhenSettled();
             };
         }
 
-        private ServiceHealth failedRollout(Progress.Paused paused) {
-            String state;
-            if (paused.direction() == Progress.Direction.BACK) {
-                state = "rollback failed";
-            } else if (service.spec().mode().job()) {
-                state = "failed";
-            } else {
-                state = service.service().previous().isPresent() ? "update failed" : "failed to start";
-            }
-            if (FAILED_TASK.matcher(paused.why()).find()) {
-                return withTaskCause(Level.FAILED, state, paused.why());
-            }
-            return placementProblem(Level.FAILED)
-                    .orElseGet(() -> new ServiceHealth(
-                            Level.FAILED,
-                            state,
-                            TaskDescriptions.oneLine(paused.why()),
-                            newest(this::isCurrentVersionFailure)));
+        private ServiceHealth healthWhileHeld(Progress.Paused paused) {
+            State state = HeldUpdates.isCanary(service) ? State.CANARY : State.PAUSED;
+            return withoutTask(Level.HELD, state, paused.why()).withSince(paused.at());
         }
 
-        /** Replaces the task ID in a rollout's message with that task's error. */
-        private ServiceHealth withTaskCause(Level level, String state, String message) {
-            var match = FAILED_TASK.matcher(message);
-            if (!match.find()) {
-                return withoutTask(level, state, message);
+        /** A rollback in progress is a warning only if one of this service's own tasks caused it. */
+        private ServiceHealth healthDuringRollback(Progress.Rolling rolling) {
+            Optional<RolloutCause> cause = rolling.cause();
+            if (cause.isPresent() && cause.get().failedTask().isPresent()) {
+                return explain(Level.WARNING, State.ROLLING_BACK, cause.get()).withSince(rolling.startedAt());
             }
-            var id = match.group(1);
-            // Fall back to the newest failure, because repeated restarts may have pushed the named task out of the task
-            // history.
-            var failedTask = newest(task -> task.id().value().equals(id))
-                    .or(() -> newest(task -> task.phase().failure()));
-            var cause = failedTask
+            return withoutTask(Level.BUSY, State.ROLLING_BACK, waitReason());
+        }
+
+        private ServiceHealth failedRollout(Progress.Paused paused) {
+            State state = failedState(paused);
+            if (paused.cause().failedTask().isPresent()) {
+                return explain(Level.FAILED, state, paused.cause());
+            }
+            Optional<ServiceHealth> placementProblem = placementProblem(Level.FAILED);
+            if (placementProblem.isPresent()) {
+                return placementProblem.get();
+            }
+            return new ServiceHealth(
+                    Level.FAILED, state, TaskDescriptions.oneLine(paused.why()), newest(this::isCurrentVersionFailure));
+        }
+
+        private State failedState(Progress.Paused paused) {
+            if (paused.direction() == Progress.Direction.BACK) {
+                return State.ROLLBACK_FAILED;
+            }
+            if (service.spec().mode().job()) {
+                return State.FAILED;
+            }
+            return service.service().previous().isPresent() ? State.UPDATE_FAILED : State.FAILED_TO_START;
+        }
+
+        /** If the cause names a failed task, the reason is that task's error. */
+        private ServiceHealth explain(Level level, State state, RolloutCause cause) {
+            if (cause.failedTask().isEmpty()) {
+                return withoutTask(level, state, cause.text());
+            }
+            String id = cause.failedTask().get();
+            Optional<Task> failedTask = newest(task -> task.id().value().equals(id));
+            if (failedTask.isEmpty()) {
+                // Repeated restarts have pushed the named task out of the task history.
+                failedTask = newest(task -> task.phase().failure());
+            }
+            String reason = failedTask
                     .map(this::describeCause)
                     .orElse("a new task failed, and is no longer in the task history");
-            return new ServiceHealth(
-                    level, state, cause + TaskDescriptions.oneLine(message.substring(match.end())), failedTask);
+            if (cause instanceof RolloutCause.RollbackRefused refused) {
+                reason += TaskDescriptions.oneLine(refused.refusalText());
+            }
+            return new ServiceHealth(level, state, reason, failedTask);
         }
 
         /**
@@ -161,15 +209,14 @@ public record ServiceHealth(
             if (task.phase().failure() || task.phase() == Phase.COMPLETE) {
                 return failure(task);
             }
+            String missed = task.status().unhealthy()
+                    ? " did not become healthy in time"
+                    : " was not serving within x-progress-deadline";
+            Optional<String> detail =
+                    task.waiting().or(task.status()::error).or(() -> TaskWaits.reason(task, service.tasks(), now));
             return label(task)
-                    + (task.status().unhealthy()
-                            ? " did not become healthy in time"
-                            : " was not serving within x-progress-deadline")
-                    + task.waiting()
-                            .or(task.status()::error)
-                            .or(() -> TaskWaits.reason(task, service.tasks(), now))
-                            .map(message -> ": " + TaskDescriptions.oneLine(message))
-                            .orElse("");
+                    + missed
+                    + detail.map(text -> ": " + TaskDescriptions.oneLine(text)).orElse("");
         }
 
         /** Problems of the tasks themselves, which can occur in any state of a rollout. */
@@ -177,42 +224,54 @@ public record ServiceHealth(
             if (service.spec().schedule().isPresent()) {
                 return placementProblem(Level.WARNING).or(this::lastRunProblem);
             }
-            var level = replicas.running() == 0 ? Level.FAILED : Level.WARNING;
+            Level level = outageLevel();
             return placementProblem(level)
                     .or(() -> stopProblem(level))
                     .or(() -> failureProblem(level))
                     .or(() -> healthCheckProblem(level));
         }
 
+        private Level outageLevel() {
+            return replicas.running() == 0 ? Level.FAILED : Level.WARNING;
+        }
+
         private Optional<ServiceHealth> healthCheckProblem(Level level) {
             return newest(task -> task.staying() && task.status().unhealthy())
                     .map(task -> new ServiceHealth(
-                            level, "unhealthy", label(task) + ": " + TaskDescriptions.cause(task), Optional.of(task)));
+                            level,
+                            State.UNHEALTHY,
+                            label(task) + ": " + TaskDescriptions.cause(task),
+                            Optional.of(task)));
         }
 
         private Optional<ServiceHealth> placementProblem(Level level) {
-            return newest(task -> task.alive()
-                            && task.staying()
-                            && task.node().isEmpty()
-                            && task.waiting()
-                                    .filter(message -> !message.equals(RESTART_DELAY))
-                                    .isPresent())
-                    .map(task -> withoutTask(
-                                    level, "cannot be placed", task.waiting().orElseThrow())
-                            .withSince(task.createdAt()))
-                    .or(() -> newest(task -> task.volumeWait().isPresent())
-                            .map(task -> withoutTask(
-                                            level,
-                                            "cannot start",
-                                            task.obstacle().orElseThrow())
-                                    .withSince(task.createdAt())));
+            Optional<Task> unplaced = newest(Assessment::cannotBePlaced);
+            if (unplaced.isPresent()) {
+                Task task = unplaced.get();
+                return Optional.of(withoutTask(
+                                level, State.CANNOT_BE_PLACED, task.waiting().orElseThrow())
+                        .withSince(task.createdAt()));
+            }
+            Optional<Task> withoutVolume = newest(task -> task.volumeWait().isPresent());
+            return withoutVolume.map(task -> withoutTask(
+                            level, State.CANNOT_START, task.obstacle().orElseThrow())
+                    .withSince(task.createdAt()));
+        }
+
+        private static boolean cannotBePlaced(Task task) {
+            return task.alive()
+                    && task.staying()
+                    && task.node().isEmpty()
+                    && task.waiting()
+                            .filter(message -> !message.equals(RESTART_DELAY))
+                            .isPresent();
         }
 
         private Optional<ServiceHealth> stopProblem(Level level) {
             return newest(task -> task.stopFailure().isPresent())
                     .map(task -> withoutTask(
                                     level,
-                                    "cannot stop",
+                                    State.CANNOT_STOP,
                                     label(task) + ": " + task.stopFailure().orElseThrow())
                             .withSince(task.status().at()));
         }
@@ -220,26 +279,32 @@ public record ServiceHealth(
         private Optional<ServiceHealth> lastRunProblem() {
             return newest(task -> task.phase().failure() || task.phase() == Phase.COMPLETE)
                     .filter(task -> task.phase().failure())
-                    .map(task -> new ServiceHealth(Level.WARNING, "last run failed", failure(task), Optional.of(task)));
+                    .map(task ->
+                            new ServiceHealth(Level.WARNING, State.LAST_RUN_FAILED, failure(task), Optional.of(task)));
         }
 
         private Optional<ServiceHealth> failureProblem(Level level) {
             for (var slot : slots) {
-                var failedTask = switch (slot.stage()) {
-                    case FAILED -> slot.task();
-                    case IN_PROGRESS ->
-                        slot.task()
-                                .filter(task -> task.attempts().consecutive() > 0)
-                                .flatMap(this::lastEndedTaskInSlot);
-                    case DONE -> slot.task().filter(this::isCrashLooping).flatMap(this::lastEndedTaskInSlot);
-                };
+                Optional<Task> failedTask = currentFailure(slot);
                 if (failedTask.isPresent()) {
-                    var state = slot.stage() == SlotView.Stage.FAILED ? "failed" : "restarting";
+                    State state = slot.stage() == SlotView.Stage.FAILED ? State.FAILED : State.RESTARTING;
                     return Optional.of(new ServiceHealth(level, state, failure(failedTask.get()), failedTask)
                             .withSince(firstFailureTime(slot.task().orElseThrow(), failedTask.get())));
                 }
             }
             return Optional.empty();
+        }
+
+        /** The slot's last failed task, unless the slot has recovered. */
+        private Optional<Task> currentFailure(SlotView slot) {
+            if (slot.task().isEmpty() || slot.stage() == SlotView.Stage.FAILED) {
+                return slot.task();
+            }
+            Task current = slot.task().get();
+            boolean restarting = slot.stage() == SlotView.Stage.DONE
+                    ? isCrashLooping(current)
+                    : current.attempts().consecutive() > 0;
+            return restarting ? lastEndedTaskInSlot(current) : Optional.empty();
         }
 
         /**
@@ -281,55 +346,57 @@ public record ServiceHealth(
 
         private ServiceHealth healthDuringRollout() {
             if (service.spec().mode().job()) {
-                return withoutTask(Level.BUSY, "running", waitReason());
+                return withoutTask(Level.BUSY, State.RUNNING, waitReason());
             }
             return withoutTask(
-                    Level.BUSY, service.service().previous().isPresent() ? "updating" : "starting", waitReason());
+                    Level.BUSY,
+                    service.service().previous().isPresent() ? State.UPDATING : State.STARTING,
+                    waitReason());
         }
 
         private ServiceHealth healthWhenSettled() {
             if (service.spec().schedule().isPresent()) {
                 return service.tasks().stream().anyMatch(Task::alive)
-                        ? withoutTask(Level.OK, "running", waitReason())
-                        : withoutTask(Level.IDLE, "scheduled", "");
+                        ? withoutTask(Level.OK, State.RUNNING, waitReason())
+                        : withoutTask(Level.IDLE, State.SCHEDULED, "");
             }
             if (service.spec().mode().job()) {
                 return replicas.completed() >= replicas.completions()
-                        ? withoutTask(Level.IDLE, "completed", "")
-                        : withoutTask(Level.BUSY, "running", waitReason());
+                        ? withoutTask(Level.IDLE, State.COMPLETED, "")
+                        : withoutTask(Level.BUSY, State.RUNNING, waitReason());
             }
             if (slots.isEmpty() && replicas.desired() == 0) {
                 return service.spec().mode().onEachNode()
                         ? withoutTask(
                                         Level.WARNING,
-                                        "cannot be placed",
+                                        State.CANNOT_BE_PLACED,
                                         "no available node meets its placement constraints")
                                 .withSince(lastChange(_ -> true))
-                        : withoutTask(Level.IDLE, "scaled to 0", "");
+                        : withoutTask(Level.IDLE, State.SCALED_TO_0, "");
             }
-            var unreachableTask = newest(task -> task.alive() && task.staying() && isUnreachable(task));
+            Optional<Task> unreachableTask = newest(task -> task.alive() && task.staying() && isUnreachable(task));
             if (unreachableTask.isPresent() && replicas.running() < replicas.desired()) {
-                return withoutTask(
-                                replicas.running() == 0 ? Level.FAILED : Level.WARNING,
-                                "degraded",
-                                label(unreachableTask.get()) + " is unreachable")
+                return withoutTask(outageLevel(), State.DEGRADED, label(unreachableTask.get()) + " is unreachable")
                         .withSince(unreachableSince(unreachableTask.get()));
             }
             if (slots.stream().anyMatch(slot -> slot.stage() != SlotView.Stage.DONE)) {
-                var message = waitReason();
-                return message.isEmpty()
-                        ? withoutTask(Level.BUSY, "starting", "")
-                        : withoutTask(Level.WARNING, "waiting", message)
-                                .withSince(newest(task ->
-                                                task.alive() && task.waiting().isPresent())
-                                        .orElseThrow()
-                                        .createdAt());
+                return healthWhileStarting();
             }
             if (replicas.running() == 0) {
                 boolean awaitsNextRun = service.tasks().stream().anyMatch(task -> task.rests(now));
-                return withoutTask(Level.IDLE, awaitsNextRun ? "scheduled" : "completed", "");
+                return withoutTask(Level.IDLE, awaitsNextRun ? State.SCHEDULED : State.COMPLETED, "");
             }
             return healthWhileRunning();
+        }
+
+        private ServiceHealth healthWhileStarting() {
+            String reason = waitReason();
+            if (reason.isEmpty()) {
+                return withoutTask(Level.BUSY, State.STARTING, "");
+            }
+            Task waiting =
+                    newest(task -> task.alive() && task.waiting().isPresent()).orElseThrow();
+            return withoutTask(Level.WARNING, State.WAITING, reason).withSince(waiting.createdAt());
         }
 
         /**
@@ -337,16 +404,21 @@ public record ServiceHealth(
          * limit, it stays OK.
          */
         private ServiceHealth healthWhileRunning() {
-            var taskWithError = newest(task -> TaskDescriptions.problem(task).isPresent()
-                    && task.status().error().isPresent());
-            var problem = taskWithError
-                    .or(() -> newest(task -> TaskDescriptions.problem(task).isPresent()))
-                    .flatMap(task -> TaskDescriptions.problem(task).map(text -> label(task) + ": " + text))
-                    .orElse("");
-            return taskWithError.isPresent()
-                    ? withoutTask(Level.WARNING, "degraded", problem)
-                            .withSince(taskWithError.get().status().at())
-                    : withoutTask(Level.OK, TaskDescriptions.servingLabel(service), problem);
+            Optional<Task> withError =
+                    newest(task -> TaskDescriptions.problem(task).isPresent()
+                            && task.status().error().isPresent());
+            if (withError.isPresent()) {
+                return withoutTask(Level.WARNING, State.DEGRADED, problem(withError.get()))
+                        .withSince(withError.get().status().at());
+            }
+            Optional<Task> withWarning =
+                    newest(task -> TaskDescriptions.problem(task).isPresent());
+            State state = TaskDescriptions.hasHealthcheck(service) ? State.HEALTHY : State.RUNNING;
+            return withoutTask(Level.OK, state, withWarning.map(this::problem).orElse(""));
+        }
+
+        private String problem(Task task) {
+            return label(task) + ": " + TaskDescriptions.problem(task).orElseThrow();
         }
 
         private String waitReason() {

@@ -34,13 +34,16 @@ public final class TaskDescriptions {
 
     /** Returns "healthy" for a service with a health check, otherwise "running". */
     static String servingLabel(ServiceState service) {
-        boolean hasHealthcheck = service.spec()
+        return hasHealthcheck(service) ? "healthy" : "running";
+    }
+
+    static boolean hasHealthcheck(ServiceState service) {
+        return service.spec()
                 .container()
                 .healthcheck()
                 .filter(check -> !check.disabled() && !check.test().isEmpty())
                 .map(Healthcheck::test)
                 .isPresent();
-        return hasHealthcheck ? "healthy" : "running";
     }
 
     /** Returns the task's state in a few words. */

@@ -5,12 +5,16 @@ import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.release.Release;
 import io.stackctl.view.StackPhase;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** The outcome of a deploy, or {@link InProgress} while it has none. */
 public sealed interface Verdict {
@@ -18,13 +22,14 @@ public sealed interface Verdict {
 
     record Converged() implements Verdict {}
 
-    record RolledBack(String reason) implements Verdict {}
+    /** The deploy failed and was undone. {@code failedTasks} has the IDs of the tasks that the reason blames. */
+    record RolledBack(String reason, List<String> failedTasks) implements Verdict {}
 
     /** The canary tasks run the new version and are serving; the other tasks wait for promotion. */
     record Canary(String summary) implements Verdict {}
 
     /** The deploy failed and the stack stays as it is. */
-    record Failed(String reason) implements Verdict {}
+    record Failed(String reason, List<String> failedTasks) implements Verdict {}
 
     /** A newer deploy replaced this deploy. */
     record Superseded(long newerRevision) implements Verdict {}
@@ -43,11 +48,7 @@ public sealed interface Verdict {
             case ABSENT, REMOVING -> new Removed();
             case ROLLED_BACK ->
                 // A rollback that predates this deploy, or that was requested, is the intended state.
-                !newer && (expected.rollback() || !expected.changed())
-                        ? settled(status)
-                        : new RolledBack(status.rollbackReason()
-                                .map(TaskDescriptions::oneLine)
-                                .orElseGet(() -> failureReason(status)));
+                !newer && (expected.rollback() || !expected.changed()) ? settled(status) : rolledBack(status);
             case ROLLING ->
                 replaced && !isRollingBack(status) ? new Superseded(status.stackRevision()) : new InProgress();
             case PAUSED -> replaced ? new Superseded(status.stackRevision()) : paused(status, expected);
@@ -68,19 +69,32 @@ public sealed interface Verdict {
                 .toList();
         boolean held = HeldUpdates.onlyCanaries(services) || HeldUpdates.allPausedByUser(services);
         if (held && isAutomaticRollback(status, expected)) {
-            return new RolledBack(
-                    TaskDescriptions.oneLine(status.rollbackReason().orElseThrow()));
+            return rolledBack(status);
         }
         if (held && !failedBeforeRollout(status, expected)) {
             return HeldUpdates.onlyCanaries(services)
                     ? new Canary(HeldUpdates.describePaused(services))
                     : new InProgress();
         }
-        var originalFailure = status.rollbackReason().filter(_ -> isAutomaticRollback(status, expected));
-        return new Failed(originalFailure
-                        .map(failure -> TaskDescriptions.oneLine(failure) + "; while rolling back: ")
-                        .orElse("")
-                + failureReason(status));
+        Failed failure = rolloutFailures(status);
+        if (!isAutomaticRollback(status, expected)) {
+            return failure;
+        }
+        RolledBack original = rolledBack(status);
+        return new Failed(
+                original.reason() + "; while rolling back: " + failure.reason(),
+                Stream.concat(original.failedTasks().stream(), failure.failedTasks().stream())
+                        .toList());
+    }
+
+    private static RolledBack rolledBack(StackStatus status) {
+        if (status.rollbackReason().isPresent()) {
+            return new RolledBack(
+                    TaskDescriptions.oneLine(status.rollbackReason().get()),
+                    status.failedTask().stream().toList());
+        }
+        Failed failure = rolloutFailures(status);
+        return new RolledBack(failure.reason(), failure.failedTasks());
     }
 
     private static boolean isPruned(ServiceState service, Expectation expected) {
@@ -134,23 +148,26 @@ public sealed interface Verdict {
                 }
             }
         }
-        return failed.<Verdict>map(Failed::new).orElseGet(Converged::new);
+        return failed.<Verdict>map(reason -> new Failed(reason, List.of())).orElseGet(Converged::new);
     }
 
-    private static String failureReason(StackStatus status) {
-        List<String> reasons = status.services().stream()
-                .flatMap(service -> failureReason(service).stream())
-                .toList();
-        return reasons.isEmpty()
-                ? "a service was removed or rolled back before the release finished"
-                : String.join("; ", reasons);
+    private static Failed rolloutFailures(StackStatus status) {
+        var reasons = new StringJoiner("; ")
+                .setEmptyValue("a service was removed or rolled back before the release finished");
+        var failedTasks = new ArrayList<String>();
+        for (ServiceState service : status.services()) {
+            stopCause(service).ifPresent(cause -> {
+                reasons.add("service " + service.shortName() + ": " + TaskDescriptions.oneLine(cause.text()));
+                cause.failedTask().ifPresent(failedTasks::add);
+            });
+        }
+        return new Failed(reasons.toString(), List.copyOf(failedTasks));
     }
 
-    private static Optional<String> failureReason(ServiceState service) {
-        String name = "service " + service.shortName() + ": ";
+    private static Optional<RolloutCause> stopCause(ServiceState service) {
         return switch (service.service().progress()) {
-            case Progress.Paused paused -> Optional.of(name + TaskDescriptions.oneLine(paused.why()));
-            case Progress.RolledBack rolledBack -> Optional.of(name + TaskDescriptions.oneLine(rolledBack.why()));
+            case Progress.Paused paused -> Optional.of(paused.cause());
+            case Progress.RolledBack rolledBack -> Optional.of(rolledBack.cause());
             case Progress.Rolling _, Progress.Settled _ -> Optional.empty();
         };
     }

@@ -138,10 +138,10 @@ public final class DeployWait {
             case Verdict.InProgress _ -> Optional.empty();
             case Verdict.Converged _ -> Optional.of(finishConverged());
             case Verdict.Canary(var summary) -> Optional.of(finishCanary(summary));
-            case Verdict.RolledBack(var reason) ->
-                finishFailed(ExitCode.ROLLED_BACK, " failed and was rolled back: ", reason, status);
-            case Verdict.Failed(var reason) ->
-                finishFailed(ExitCode.FAILED, " failed and was not rolled back: ", reason, status);
+            case Verdict.RolledBack(var reason, var failedTasks) ->
+                finishFailed(ExitCode.ROLLED_BACK, " failed and was rolled back: ", reason, failedTasks, status);
+            case Verdict.Failed(var reason, var failedTasks) ->
+                finishFailed(ExitCode.FAILED, " failed and was not rolled back: ", reason, failedTasks, status);
             case Verdict.Superseded(long newerRevision) ->
                 finish(ExitCode.CONFLICT, awaited.supersededMessage(newerRevision));
             case Verdict.Removed _ -> finish(ExitCode.CONFLICT, awaited.removedMessage());
@@ -149,20 +149,21 @@ public final class DeployWait {
     }
 
     /** Finishes the wait by printing the cause, followed by the commands to run next. */
-    private Optional<ExitCode> finishFailed(ExitCode code, String outcome, String reason, StackStatus status)
+    private Optional<ExitCode> finishFailed(
+            ExitCode code, String outcome, String reason, List<String> failedTasks, StackStatus status)
             throws InterruptedException {
         var tasks = status.services().stream()
                 .flatMap(service -> service.tasks().stream())
                 .toList();
         var hints = new ArrayList<String>();
-        hints.add(Stream.concat(failures.referencedBy(reason, tasks).stream(), failures.all().stream())
+        hints.add(Stream.concat(failures.groupsOf(failedTasks, tasks).stream(), failures.all().stream())
                 .flatMap(group -> troubleshootingHint(group.first(), status).stream())
                 .findFirst()
                 .orElse("Show the tasks with: " + awaited.progressCommand()));
         if (code == ExitCode.FAILED) {
             awaited.rollbackCommand(client).ifPresent(command -> hints.add("Roll back with: " + command));
         }
-        return finish(code, awaited.operation() + outcome + failures.explain(reason, tasks), hints);
+        return finish(code, awaited.operation() + outcome + failures.explain(reason, failedTasks, tasks), hints);
     }
 
     /**

@@ -5,20 +5,16 @@ import io.stackctl.cli.progress.TaskDescriptions;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RolloutCause;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Counts the tasks that fail while a command waits, by service and cause, so that each cause is reported once. */
 final class TaskFailures {
-    /** Matches the part of a rollout's status message that names the task that stopped the rollout. */
-    private static final Pattern FAILED_TASK =
-            Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
 
     /**
      * Matches task and container IDs. They are removed before grouping, because they make otherwise identical errors
@@ -102,24 +98,24 @@ final class TaskFailures {
     }
 
     /** Replaces each task ID in a rollout's status message with that task's cause of failure, where it is known. */
-    String explain(String message, List<Task> tasks) {
-        return FAILED_TASK
-                .matcher(message)
-                .replaceAll(match -> Matcher.quoteReplacement(
-                        group(match, tasks).map(group -> ": " + group.text()).orElse(match.group())));
+    String explain(String message, List<String> failedTasks, List<Task> tasks) {
+        String explained = message;
+        for (String id : failedTasks) {
+            Optional<Group> group = group(id, tasks);
+            if (group.isPresent()) {
+                explained = explained.replace(
+                        RolloutCause.TaskFailed.dueTo(id), ": " + group.get().text());
+            }
+        }
+        return explained;
     }
 
-    /** Returns the failures that the status message blames. */
-    List<Group> referencedBy(String message, List<Task> tasks) {
-        return FAILED_TASK
-                .matcher(message)
-                .results()
-                .flatMap(match -> group(match, tasks).stream())
-                .toList();
+    /** Returns the known failures of the tasks with the given IDs. */
+    List<Group> groupsOf(List<String> failedTasks, List<Task> tasks) {
+        return failedTasks.stream().flatMap(id -> group(id, tasks).stream()).toList();
     }
 
-    private Optional<Group> group(MatchResult failed, List<Task> tasks) {
-        var id = failed.group(1);
+    private Optional<Group> group(String id, List<Task> tasks) {
         return Optional.ofNullable(keysByTask.get(id))
                 .map(groups::get)
                 .or(() -> Optional.ofNullable(unhealthyTasks.get(id)).map(task -> new Group("", task, 1)))
@@ -137,7 +133,8 @@ final class TaskFailures {
         return all().stream()
                 .filter(group -> group.count() > 1)
                 .filter(group -> !finalMessage.contains(group.text())
-                        && !finalMessage.contains(group.count() + " tasks failed to start"))
+                        && !finalMessage.contains(
+                                new RolloutCause.TasksNotStarted(group.count(), Optional.empty()).text()))
                 .toList();
     }
 

@@ -61,7 +61,7 @@ class VerdictTest {
                     of(
                             "a one-shot failed and is not retried",
                             StackPhase.SETTLED,
-                            new Verdict.Failed("service init: task 1 on node-b: exit 3 after 2.3s"),
+                            new Verdict.Failed("service init: task 1 on node-b: exit 3 after 2.3s", List.of()),
                             oneShot(task(1, io.stackctl.cluster.Phase.FAILED)
                                     .desired(Desired.SHUTDOWN)
                                     .failed("task: non-zero exit (3)", 3, Duration.ofMillis(2300)))),
@@ -98,14 +98,14 @@ class VerdictTest {
                     of(
                             "a service was paused",
                             StackPhase.PAUSED,
-                            new Verdict.Failed("service web: update paused"),
+                            new Verdict.Failed("service web: update paused", List.of()),
                             service("web")
                                     .progress(new Progress.Paused(Progress.Direction.FORWARD, "update paused", START))
                                     .build()),
                     of(
                             "the stack was rolled back",
                             StackPhase.ROLLED_BACK,
-                            new Verdict.RolledBack("service web: task 3 failed"),
+                            new Verdict.RolledBack("service web: task 3 failed", List.of()),
                             service("web")
                                     .progress(new Progress.RolledBack("task 3 failed", START))
                                     .build()),
@@ -143,14 +143,15 @@ class VerdictTest {
                                                     Progress.Direction.BACK, "task 3 failed", START))
                                             .build()),
                             new Verdict.Failed(
-                                    "revision 43 failed: service new: exit 1; while rolling back: service web: task 3 failed")),
+                                    "revision 43 failed: service new: exit 1; while rolling back: service web: task 3 failed",
+                                    List.of())),
                     new Case(
                             "the only failed service has since been removed",
                             newer(
                                     StackPhase.ROLLED_BACK,
                                     Optional.of("revision 43 failed: service new: exit 1"),
                                     WHOLE),
-                            new Verdict.RolledBack("revision 43 failed: service new: exit 1")))
+                            new Verdict.RolledBack("revision 43 failed: service new: exit 1", List.of())))
             .toList();
 
     private static Case of(String name, StackPhase phase, Verdict verdict, ServiceState... services) {

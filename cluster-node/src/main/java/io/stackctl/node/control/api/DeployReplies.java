@@ -17,6 +17,7 @@ import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.Pairs;
 import io.stackctl.wire.PlanCodec;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
@@ -92,6 +93,7 @@ final class DeployReplies {
                 .addAllWarnings(plan.warnings())
                 .addAllWarnings(unchangedTaskWarnings(state, plan))
                 .addAllUnchecked(unchecked.services())
+                .addAllUnresolvedImages(Pairs.toMessages(unchecked.errors()))
                 .build();
     }
 

@@ -6,6 +6,7 @@ import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.registry.RequestCredentials;
 import io.stackctl.node.control.registry.UncheckedImages;
@@ -156,7 +157,8 @@ final class DeployRequests {
                 options(message),
                 message.getAuthor(),
                 message.getMessage(),
-                message.hasGitRevision() ? Optional.of(message.getGitRevision()) : Optional.empty());
+                message.hasGitRevision() ? Optional.of(message.getGitRevision()) : Optional.empty(),
+                message.getInheritsPorts() ? new RevisionOrigin.Imported() : new RevisionOrigin.Requested());
     }
 
     private static Map<String, ByteString> byName(List<NamedContentMessage> contents) {

@@ -157,7 +157,10 @@ public final class Listings {
         if (stack.isEmpty()) {
             return status.setPhase(StackCodec.toMessage(StackPhase.ABSENT)).build();
         }
-        stack.get().current().ifPresent(current -> status.setStackRevision(current.number()));
+        stack.get()
+                .current()
+                .ifPresent(current -> status.setStackRevision(current.number())
+                        .setOrigin(StackCodec.originToMessage(current.origin())));
         StackPhase.whyBack(stack.get()).ifPresent(status::setWhyBack);
         StackPhase.services(state, stack.get()).forEach(service -> status.addServices(service(service)));
         return status.setPhase(StackCodec.toMessage(StackPhase.of(state, stack.get())))

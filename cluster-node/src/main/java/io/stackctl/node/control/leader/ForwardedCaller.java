@@ -10,6 +10,8 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ManagerAddresses;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.wire.ManagersHeader;
+import io.stackctl.wire.ProblemTrailer;
+import io.stackctl.wire.proto.ProblemKind;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -78,7 +80,9 @@ public final class ForwardedCaller {
             case Caller.Member(var id, var _, var _) -> {
                 var role = state.get().nodes().get(id).map(Node::role);
                 if (!role.equals(Optional.of(Node.Role.MANAGER))) {
-                    throw refused("node " + id + " is not a manager");
+                    throw Status.PERMISSION_DENIED
+                            .withDescription("Permission denied: node " + id + " is not a manager")
+                            .asException(ProblemTrailer.of(ProblemKind.PROBLEM_KIND_CALLER_NOT_A_MANAGER));
                 }
                 yield caller;
             }

@@ -16,7 +16,11 @@ public record RequestError(Kind kind, String message, List<String> details, List
         INVALID,
         NOT_FOUND,
         ALREADY_EXISTS,
+        NETWORK_EXISTS,
+        SERVICE_EXISTS,
         CONFLICT,
+        /** The service changed after the client read it. */
+        OUT_OF_SEQUENCE,
         CANNOT_BE_PLACED,
         /** The reviewed plan no longer matches what would be done. */
         STALE_PLAN,

@@ -1,8 +1,11 @@
 package io.stackctl.node.control.registry;
 
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -10,20 +13,23 @@ import java.util.stream.Collectors;
  *
  * @param services the names of the services that use these images
  * @param warnings one warning per image
+ * @param errors the registry's error for each image
  */
-public record UncheckedImages(List<String> services, List<String> warnings) {
-    public static final UncheckedImages NONE = new UncheckedImages(List.of(), List.of());
+public record UncheckedImages(List<String> services, List<String> warnings, SortedMap<String, String> errors) {
+    public static final UncheckedImages NONE = new UncheckedImages(List.of(), List.of(), Immutable.emptyMap());
 
     private static final int MAX_LISTED_SERVICES = 5;
 
     public UncheckedImages {
         services = List.copyOf(services);
         warnings = List.copyOf(warnings);
+        errors = Immutable.sorted(errors);
     }
 
     static UncheckedImages of(List<ServiceSpec> requested, RegistryLookups lookups) {
         var services = new ArrayList<String>();
         var warnings = new ArrayList<String>();
+        var errors = new TreeMap<String, String>();
         lookups.failed().forEach((image, reason) -> {
             var names = requested.stream()
                     .filter(service -> service.container().image().equals(image) && ImageDigests.pinnable(service))
@@ -33,10 +39,11 @@ public record UncheckedImages(List<String> services, List<String> warnings) {
                 return; // The compose file already pins this image.
             }
             services.addAll(names);
+            errors.put(image, reason);
             warnings.add(
                     "cannot resolve the digest of image " + image + " for " + formatServices(names) + ": " + reason);
         });
-        return new UncheckedImages(services, warnings);
+        return new UncheckedImages(services, warnings, errors);
     }
 
     private static String formatServices(List<String> services) {

@@ -1,6 +1,7 @@
 package io.stackctl.node.control.request;
 
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.Refusal;
 import io.stackctl.plan.Refusal.AlreadyExists;
 import io.stackctl.plan.Refusal.ContentMissing;
@@ -65,6 +66,11 @@ public final class PlanRefusals {
 
     private static RequestError.Kind kind(Refusal reason) {
         return switch (reason) {
+            case AlreadyExists exists
+            when exists.subject().kind() == ObjectKind.NETWORK -> RequestError.Kind.NETWORK_EXISTS;
+            case AlreadyExists exists
+            when exists.subject().kind() == ObjectKind.SERVICE -> RequestError.Kind.SERVICE_EXISTS;
+            case NameTaken taken when taken.subject().kind() == ObjectKind.SERVICE -> RequestError.Kind.SERVICE_EXISTS;
             case NameTaken _, AlreadyExists _ -> RequestError.Kind.ALREADY_EXISTS;
             case ExternalMissing _, Unknown _, UnknownRevision _ -> RequestError.Kind.NOT_FOUND;
             case PortTaken _,
@@ -77,11 +83,11 @@ public final class PlanRefusals {
                     NeededByRevision _,
                     NothingToGoBackTo _,
                     RevisionNeeds _,
-                    OutOfSequence _,
                     PreDeployRuns _,
                     Reserved _,
                     PreDeployIsFixed _,
                     NoPreviousSpec _ -> RequestError.Kind.CONFLICT;
+            case OutOfSequence _ -> RequestError.Kind.OUT_OF_SEQUENCE;
             case StalePlan _ -> RequestError.Kind.STALE_PLAN;
             case ModeChange _, ContentMissing _ -> RequestError.Kind.INVALID;
             case Unplaceable _ -> RequestError.Kind.CANNOT_BE_PLACED;

@@ -6,6 +6,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SealedLogin;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.node.control.loop.CronEvaluator;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
@@ -45,7 +46,8 @@ public final class StackRequests {
             DeployOptions options,
             String author,
             String message,
-            Optional<String> gitRevision)
+            Optional<String> gitRevision,
+            RevisionOrigin origin)
             implements Request<Deployed> {
         @Override
         public String reason() {
@@ -60,13 +62,13 @@ public final class StackRequests {
             if (problem.isPresent()) {
                 return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, problem.get()));
             }
-            var planContext = new PlanContext(context.now(), context.ids(), author, message, gitRevision);
+            var planContext = new PlanContext(context.now(), context.ids(), author, message, gitRevision, origin);
             return planned(StackPlanner.deploy(state, stack, options, contents, planContext), state, logins);
         }
 
         /** Returns the exact plan that the deploy would apply to that state. */
         public io.stackctl.plan.Planned preview(ClusterState state) {
-            var planContext = new PlanContext(state.at(), new RandomIds(), author, message, gitRevision);
+            var planContext = new PlanContext(state.at(), new RandomIds(), author, message, gitRevision, origin);
             return StackPlanner.plan(state, stack, options, contents, planContext);
         }
 

@@ -150,6 +150,9 @@ public final class Replies {
             case CANNOT_BE_PLACED -> ProblemKind.PROBLEM_KIND_CANNOT_BE_PLACED;
             case STALE_PLAN -> ProblemKind.PROBLEM_KIND_STALE_PLAN;
             case LOCKED -> ProblemKind.PROBLEM_KIND_LOCKED;
+            case OUT_OF_SEQUENCE -> ProblemKind.PROBLEM_KIND_OUT_OF_SEQUENCE;
+            case NETWORK_EXISTS -> ProblemKind.PROBLEM_KIND_NETWORK_EXISTS;
+            case SERVICE_EXISTS -> ProblemKind.PROBLEM_KIND_SERVICE_EXISTS;
             case INVALID, NOT_FOUND, ALREADY_EXISTS, CONFLICT, DENIED, INTERNAL -> ProblemKind.PROBLEM_KIND_UNSPECIFIED;
         };
     }
@@ -164,8 +167,8 @@ public final class Replies {
             case NOT_FOUND -> Status.NOT_FOUND;
             case INTERNAL -> Status.INTERNAL;
             case DENIED -> Status.PERMISSION_DENIED;
-            case ALREADY_EXISTS -> Status.ALREADY_EXISTS;
-            case CONFLICT, CANNOT_BE_PLACED, STALE_PLAN, LOCKED -> Status.FAILED_PRECONDITION;
+            case ALREADY_EXISTS, NETWORK_EXISTS, SERVICE_EXISTS -> Status.ALREADY_EXISTS;
+            case CONFLICT, OUT_OF_SEQUENCE, CANNOT_BE_PLACED, STALE_PLAN, LOCKED -> Status.FAILED_PRECONDITION;
         };
     }
 }

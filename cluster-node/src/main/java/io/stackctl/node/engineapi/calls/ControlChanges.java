@@ -92,13 +92,7 @@ public final class ControlChanges implements Changes {
         var code = refused.getStatus().getCode();
         return code == Status.Code.UNAVAILABLE
                 || code == Status.Code.ABORTED
-                || hasProblemKind(ProblemKind.PROBLEM_KIND_LOCKED, refused);
-    }
-
-    private static boolean hasProblemKind(ProblemKind kind, StatusRuntimeException refused) {
-        var trailers = refused.getTrailers();
-        var problem = trailers == null ? null : trailers.get(ProblemTrailer.KEY);
-        return problem != null && problem.getKind() == kind;
+                || ProblemTrailer.kind(refused) == ProblemKind.PROBLEM_KIND_LOCKED;
     }
 
     private static String newRequestId() {
@@ -281,8 +275,8 @@ public final class ControlChanges implements Changes {
 
     /** The leader refuses a demoted node's forwarded calls, and its own daemon refuses them once it has become a worker. */
     private static boolean isNotManagerError(StatusRuntimeException refused) {
-        return hasProblemKind(ProblemKind.PROBLEM_KIND_NOT_A_MANAGER, refused)
-                || String.valueOf(refused.getStatus().getDescription()).endsWith(" is not a manager");
+        ProblemKind kind = ProblemTrailer.kind(refused);
+        return kind == ProblemKind.PROBLEM_KIND_NOT_A_MANAGER || kind == ProblemKind.PROBLEM_KIND_CALLER_NOT_A_MANAGER;
     }
 
     @Override

@@ -21,12 +21,11 @@ public final class ApiException extends Exception {
      */
     static ApiException of(SpecException invalid) {
         var message = String.valueOf(invalid.getMessage());
-        if (message.startsWith("invalid JSON: ") || message.startsWith("mismatched ")) {
-            return invalid(message);
-        }
-        return message.startsWith("constraint expected ")
-                ? new ApiException(500, "rpc error: code = Unknown desc = " + message)
-                : invalid("rpc error: code = InvalidArgument desc = " + message);
+        return switch (invalid.kind()) {
+            case MALFORMED -> invalid(message);
+            case CONSTRAINT_WITHOUT_OPERATOR -> new ApiException(500, "rpc error: code = Unknown desc = " + message);
+            case INVALID -> invalid("rpc error: code = InvalidArgument desc = " + message);
+        };
     }
 
     static ApiException invalid(String message) {

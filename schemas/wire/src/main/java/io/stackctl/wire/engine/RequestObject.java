@@ -74,8 +74,10 @@ public final class RequestObject {
             var found = value.isNumber()
                     ? "number " + value
                     : value.getNodeType().name().toLowerCase(Locale.ROOT);
-            throw new SpecException("invalid JSON: json: cannot unmarshal " + found + " into Go struct field " + path
-                    + "." + name + " of type " + type);
+            throw new SpecException(
+                    SpecException.Kind.MALFORMED,
+                    "invalid JSON: json: cannot unmarshal " + found + " into Go struct field " + path + "." + name
+                            + " of type " + type);
         }
         handled.add(name);
         return value;

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads a service spec. A request contains every field that Docker knows, so an omitted field is reset to its default.
@@ -47,7 +48,7 @@ public final class SpecReader {
     public ServiceSpec read(RequestObject spec) throws SpecException {
         var task = spec.object("TaskTemplate");
         if (!task.has("ContainerSpec") || !List.of("", "container").contains(task.text("Runtime"))) {
-            throw new SpecException("mismatched Runtime and *Spec fields");
+            throw new SpecException(SpecException.Kind.MALFORMED, "mismatched Runtime and *Spec fields");
         }
         var endpoint = spec.object("EndpointSpec");
         var mode =
@@ -162,12 +163,19 @@ public final class SpecReader {
                 EnumValues.parse(Rollout.Order.class, rollout.text("Order"), Defaults.ROLLOUT.order(), "Order"));
     }
 
+    private static SpecException invalidConstraint(String text, String reason) {
+        boolean hasOperator =
+                Stream.of(Constraint.Operator.values()).anyMatch(operator -> text.contains(operator.text()));
+        return new SpecException(
+                hasOperator ? SpecException.Kind.INVALID : SpecException.Kind.CONSTRAINT_WITHOUT_OPERATOR, reason);
+    }
+
     private Placement placement(RequestObject placement) throws SpecException {
         var constraints = new ArrayList<Constraint>();
         for (var text : placement.texts("Constraints")) {
             switch (Constraint.parse(text)) {
                 case Constraint.Parsed.Valid(var constraint) -> constraints.add(constraint);
-                case Constraint.Parsed.Invalid(var reason) -> throw new SpecException(reason);
+                case Constraint.Parsed.Invalid(var reason) -> throw invalidConstraint(text, reason);
             }
         }
         var preferences = new ArrayList<String>();

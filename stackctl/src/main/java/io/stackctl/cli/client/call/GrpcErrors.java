@@ -62,7 +62,12 @@ final class GrpcErrors {
             case PROBLEM_KIND_NOT_A_MANAGER, PROBLEM_KIND_NO_CLUSTER -> Optional.of(Reason.NO_CLUSTER);
             case PROBLEM_KIND_NOT_THE_LEADER -> Optional.of(Reason.TRY_AGAIN);
             case PROBLEM_KIND_NODE_REMOVED -> Optional.of(Reason.REFUSED);
-            case PROBLEM_KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+            case PROBLEM_KIND_OUT_OF_SEQUENCE,
+                    PROBLEM_KIND_NETWORK_EXISTS,
+                    PROBLEM_KIND_SERVICE_EXISTS,
+                    PROBLEM_KIND_CALLER_NOT_A_MANAGER,
+                    PROBLEM_KIND_UNSPECIFIED,
+                    UNRECOGNIZED -> Optional.empty();
         };
     }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param stackRevision the stack's revision number; 0 if the stack does not exist
  * @param at the time on the leader's clock
  * @param rollbackReason why the stack was rolled back automatically
+ * @param failedTask the ID of the task whose failure caused that rollback
  */
 public record StackStatus(
         Revision revision,
@@ -22,9 +23,23 @@ public record StackStatus(
         List<ServiceState> services,
         List<Node> nodes,
         Instant at,
-        Optional<String> rollbackReason) {
+        Optional<String> rollbackReason,
+        Optional<String> failedTask) {
     public StackStatus {
         services = List.copyOf(services);
         nodes = List.copyOf(nodes);
+    }
+
+    /** Creates a status that blames no task. */
+    public StackStatus(
+            Revision revision,
+            String name,
+            StackPhase phase,
+            long stackRevision,
+            List<ServiceState> services,
+            List<Node> nodes,
+            Instant at,
+            Optional<String> rollbackReason) {
+        this(revision, name, phase, stackRevision, services, nodes, at, rollbackReason, Optional.empty());
     }
 }

@@ -82,13 +82,14 @@ final class ServiceFields {
         var health = ServiceHealth.of(service, nodes, now);
         var fields = new Fields()
                 .put("level", JsonValues.lowerCase(health.level()))
-                .put("state", Value.of(health.state()))
+                .put("state", Value.of(health.state().text()))
+                .put("code", Value.of(health.state().name()))
                 .put("reason", Value.of(health.reason()));
         health.since()
                 .ifPresent(since -> fields.put(
                         "since",
                         JsonValues.time(problemStartTimes.earliestStart(
-                                service.service().id().value(), health.state(), since))));
+                                service.service().id().value(), health.state().name(), since))));
         health.failedTask()
                 .ifPresent(task -> fields.object(
                         "task",

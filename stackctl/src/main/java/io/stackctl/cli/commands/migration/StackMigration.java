@@ -16,6 +16,7 @@ import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -156,7 +157,7 @@ final class StackMigration {
                 && client.stacks().stream()
                         .filter(existing -> existing.stack().name().equals(stack))
                         .anyMatch(existing -> existing.stack().revisions().stream()
-                                .noneMatch(revision -> revision.message().equals(StackRequest.MESSAGE)));
+                                .noneMatch(revision -> revision.origin() instanceof RevisionOrigin.Imported));
     }
 
     private void rollBack(StackLock lock) throws CommandException, ClusterException, InterruptedException {

@@ -14,11 +14,8 @@ import java.util.stream.Stream;
 
 /** Builds the deploy request for an imported stack. */
 final class StackRequest {
-    /**
-     * Stored in the revision, where {@code import --back} looks for it to recognize imported stacks, so it must not
-     * change.
-     */
-    static final String MESSAGE = "imported from a Docker swarm";
+    /** Before log format 9, only this message marks a revision as imported, so it must not change. */
+    private static final String MESSAGE = "imported from a Docker swarm";
 
     private static final Bytes PLACEHOLDER = Bytes.of(new byte[] {' '});
 

@@ -48,13 +48,13 @@ function Excerpt({ id }) {
 
 /** The actions that resolve the service's state. The first is the recommended one. */
 export function remedies(service, stack) {
-  const { level, state } = service.health;
+  const { level, code } = service.health;
   const rollback = service.undo ? [rollBack(service, stack)] : [];
   if (level === 'held' && service.canary) {
     return [promote(service.stack || service.name), ...(service.undo === 'release' ? [abort(stack)] : rollback)];
   }
   if (level === 'held') return [resume(service), ...rollback];
-  if (state === 'rollback failed') return [resume(service)];
+  if (code === 'ROLLBACK_FAILED') return [resume(service)];
   // Without a rollout in progress, the previous version is not known to be better.
   return needsAttention(service) && ['updating', 'paused'].includes(service.rollout) ? rollback : [];
 }
@@ -75,7 +75,7 @@ export function ServiceProblem({ service, own }) {
       versions && h(Versions, { service }),
       h('div.cause',
         reason && h('p.reason', reason),
-        (state === 'cannot be placed' || reason.includes('no suitable node')) && h(Rejections, { service }),
+        (service.health.code === 'CANNOT_BE_PLACED' || reason.includes('no suitable node')) && h(Rejections, { service }),
         level === 'held' && service.canary && h('p.faint', 'Both versions receive traffic until you promote or abort the release.'),
         task && h(Fragment,
           task.probe.length > 0 && h('pre.excerpt', task.probe.map(line => `health check: ${line}`).join('\n')),

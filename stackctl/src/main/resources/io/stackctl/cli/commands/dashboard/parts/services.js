@@ -21,7 +21,7 @@ export const HealthBar = ({ services }) => h('div.bar.split', { 'aria-hidden': t
 
 /** Whether the count of running tasks alone would hide which version they run. */
 export const betweenVersions = service => !service.job
-  && (service.running > service.updated || service.health.state === 'update failed');
+  && (service.running > service.updated || service.health.code === 'UPDATE_FAILED');
 
 export const versionNames = service => (service.reverting ? ['restored', 'to replace'] : ['new', 'old']);
 

@@ -70,7 +70,7 @@ export function ServiceView({ name, tab }) {
     },
     service.scales && h(ActionButton, { action: scale(service) }),
     h(ActionButton, { action: restart(service) }),
-    service.undo && !offered && h(ActionButton, { action: rollBack(service, stack), primary: service.health.state === 'update failed' })),
+    service.undo && !offered && h(ActionButton, { action: rollBack(service, stack), primary: service.health.code === 'UPDATE_FAILED' })),
     h(Tabs, { tabs, current, url: other => serviceUrl(name, other) }),
     current === '' && h(Summary, { service }),
     current === 'logs' && h(Logs, { source: { of: name }, tasks: service.tasks }),

@@ -1,0 +1,26 @@
+package io.stackctl.cluster.reason;
+
+import java.util.Optional;
+
+/** What created a stack's revision. Its message cannot show that, because users choose it with {@code -m}. */
+public sealed interface RevisionOrigin {
+    /** The ID of the task whose failure led to the revision. */
+    default Optional<String> failedTask() {
+        return Optional.empty();
+    }
+
+    /** A client's deploy, rollback or abort. */
+    record Requested() implements RevisionOrigin {}
+
+    /** An import from a Docker swarm. */
+    record Imported() implements RevisionOrigin {}
+
+    /** A series of Docker API calls, as {@code docker stack deploy} sends them. */
+    record DockerApi() implements RevisionOrigin {}
+
+    /** A change to one service that joined an unfinished release. Unlike a deploy, it prunes nothing. */
+    record ManualChange() implements RevisionOrigin {}
+
+    /** The cluster undid the preceding revision, because its rollout or a pre-deploy command failed. */
+    record AutomaticRollback(Optional<String> failedTask) implements RevisionOrigin {}
+}

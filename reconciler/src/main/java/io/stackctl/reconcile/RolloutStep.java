@@ -1,0 +1,159 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.release.Release;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.project.ProjectLifecycle;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Advances one service's rollout by one tick. All decisions use the slot states from the start of the step. */
+final class RolloutStep {
+    private final Draft draft;
+    private final StartOrder order;
+    private final Service service;
+    private final Progress.Rolling rolling;
+    private final Rollout policy;
+    private final SlotRolloutStates slots;
+
+    private RolloutStep(Draft draft, StartOrder order, Service service, Progress.Rolling rolling) {
+        this.draft = draft;
+        this.order = order;
+        this.service = service;
+        this.rolling = rolling;
+        this.policy = RolloutMonitor.policy(draft, service, rolling);
+        this.slots = SlotRolloutStates.of(draft, service, rolling);
+    }
+
+    static void run(Draft draft, StartOrder order, Service service, Progress.Rolling rolling) {
+        if (ProjectLifecycle.applies(draft.spec(service))) {
+            boolean restarted = ProjectRollout.restartEndedTasks(draft, service);
+            if (restarted) {
+                return;
+            }
+        }
+        new RolloutStep(draft, order, service, rolling).advance();
+    }
+
+    private void advance() {
+        if (slots.failedCount() > maxFailures() && !toleratesFailures()) {
+            draft.put(RolloutOutcome.failed(draft, service, rolling, policy, slots));
+            return;
+        }
+        Replacement.dropUnneeded(draft, service);
+
+        int canaryLimit = Canary.remainingSlots(draft, service); // Unlimited without a canary.
+        List<Place> toUpdate = canaryLimit > 0 ? slots.inStage(SlotRolloutState.Stage.OUTDATED) : List.of();
+        List<Place> idle = idleProjectSlots(toUpdate);
+        if (!idle.isEmpty()) {
+            // Nothing runs in these slots, so the parallelism does not apply.
+            replaceBrokenFirst(draft, service, policy, idle, canaryLimit);
+            return;
+        }
+
+        Optional<StartOrder.UnmetDependency> dependency = blockingDependency(toUpdate);
+        if (dependency.isPresent()) {
+            waitOrFail(dependency.get());
+            return;
+        }
+
+        int inProgress = slots.count(SlotRolloutState.Stage.IN_WORK);
+        if (!toUpdate.isEmpty()) {
+            replaceBrokenFirst(draft, service, policy, toUpdate, Math.min(freeSlots(policy, inProgress), canaryLimit));
+            return;
+        }
+        if (inProgress == 0 && !draft.reachedChangeLimit()) {
+            RolloutOutcome.finalOutcome(draft, service, rolling, slots).ifPresent(this::finish);
+        }
+    }
+
+    /** How many slots may fail. During a canary, the failure ratio applies to the canary's slots only. */
+    private double maxFailures() {
+        int coveredSlots = Math.min(rolling.slots(), service.canary().orElse(Integer.MAX_VALUE));
+        return policy.maxFailureRatio() * Math.max(1, coveredSlots);
+    }
+
+    private boolean toleratesFailures() {
+        if (policy.onFailure() == Rollout.OnFailure.CONTINUE) {
+            return true;
+        }
+        // A new service's tasks get time to come up, unless a failure would roll back its stack.
+        boolean firstRollout = rolling.direction() == Progress.Direction.FORWARD
+                && service.previous().isEmpty();
+        return firstRollout && releaseUndoneByFailure().isEmpty();
+    }
+
+    /** The release that is rolled back if this rollout fails. */
+    private Optional<Release> releaseUndoneByFailure() {
+        if (rolling.direction() == Progress.Direction.BACK || policy.onFailure() != Rollout.OnFailure.ROLLBACK) {
+            return Optional.empty();
+        }
+        return RolloutMonitor.releaseToRollBack(draft, service);
+    }
+
+    private List<Place> idleProjectSlots(List<Place> toUpdate) {
+        if (!ProjectLifecycle.applies(draft.spec(service))) {
+            return List.of();
+        }
+        return toUpdate.stream()
+                .filter(place -> ProjectRollout.isIdle(draft, service, place))
+                .toList();
+    }
+
+    /** The dependency that keeps a project's rollout from replacing or starting a task. */
+    private Optional<StartOrder.UnmetDependency> blockingDependency(List<Place> toUpdate) {
+        if (order.projectOrder(service).isEmpty()) {
+            return Optional.empty();
+        }
+        boolean needsToStartTask =
+                !toUpdate.isEmpty() || slots.all().stream().anyMatch(slot -> awaitsStart(slot.place()));
+        return needsToStartTask ? order.blockingDependency(service) : Optional.empty();
+    }
+
+    private boolean awaitsStart(Place place) {
+        return place.staying().stream().anyMatch(task -> ProjectRollout.awaitsStart(draft, service, place, task));
+    }
+
+    private void waitOrFail(StartOrder.UnmetDependency dependency) {
+        draft.keepAwake(service);
+        if (order.projectOrder(service).orElseThrow().cannotSucceed(service, rolling, dependency)) {
+            draft.put(RolloutOutcome.dependencyFailed(draft, service, rolling, policy, slots, dependency));
+        }
+    }
+
+    /**
+     * Ends the rollout. Tasks created before it was resumed, or its canary promoted, do not count as its failures; but if
+     * too many of them never come up, the release fails.
+     */
+    private void finish(Progress outcome) {
+        boolean tooManyNeverStarted = slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD) > maxFailures();
+        if (tooManyNeverStarted && outcome instanceof Progress.Paused paused && !paused.asked()) {
+            Optional<Release> release = releaseUndoneByFailure();
+            if (release.isPresent()) {
+                draft.put(ReleaseTransitions.failRelease(draft, release.get(), service, paused.cause()));
+                return;
+            }
+        }
+        draft.put(List.of(new Change.PutService(service.with(outcome))));
+    }
+
+    /** How many more slots the parallelism allows to be replaced now. A parallelism of 0 is unlimited. */
+    static int freeSlots(Rollout policy, int inProgress) {
+        return policy.parallelism() == 0 ? Integer.MAX_VALUE : policy.parallelism() - inProgress;
+    }
+
+    /** Replaces up to {@code limit} slots. Those that are not serving come first, because that causes no downtime. */
+    static void replaceBrokenFirst(Draft draft, Service service, Rollout policy, List<Place> outdated, int limit) {
+        Rollout.Order order = draft.spec(service).order(policy);
+        var brokenFirst = new ArrayList<>(outdated);
+        brokenFirst.sort(Comparator.comparing(Replacement::hasServingTask));
+        for (int i = 0; i < Math.min(limit, brokenFirst.size()); i++) {
+            Replacement.replace(draft, service, brokenFirst.get(i), order);
+        }
+    }
+}
