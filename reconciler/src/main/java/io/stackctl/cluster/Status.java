@@ -1,6 +1,9 @@
 package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.StatusCopy;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.spec.Immutable;
 import java.time.Instant;
 import java.util.List;
@@ -12,29 +15,30 @@ import java.util.SortedMap;
  * The observed status of a task's container.
  *
  * @param at when the leader processed the report
- * @param message a short description of the phase, such as {@code preparing}
- * @param error the full reason that the task ended or cannot proceed
+ * @param activity what the task is doing within its phase
+ * @param storedError {@link #typedError} as it is stored, which is untyped before log format 9
  * @param exitCode the exit code of the main process, once it has exited
  * @param container the engine's container ID
  * @param runningSince when the leader first learned that the task was running
  * @param hostPorts the host ports that the engine assigned for host-mode ports
  * @param halted whether the process has exited while the engine is unresponsive; the task serves no traffic and may
  *     later be reported as ended or lost
- * @param warnings problems that do not prevent the task from running, such as a limit that the engine does not enforce;
+ * @param typedWarnings problems that do not stop the task, such as a limit that the engine does not enforce;
  *     at most {@link Limits#STATUS_WARNINGS}, each a sentence
  * @param anonymousVolumes the engine's names for the container's anonymous volumes, including those of the image, by path
  */
+@SuppressWarnings("exports") // The typed reasons are not API; their text is.
 public record Status(
         Phase phase,
         Instant at,
-        String message,
-        Optional<String> error,
+        TaskActivity activity,
+        Optional<TaskError> storedError,
         Optional<Integer> exitCode,
         Optional<String> container,
         Optional<Instant> runningSince,
         List<HostPort> hostPorts,
         boolean halted,
-        List<String> warnings,
+        List<TaskWarning> typedWarnings,
         SortedMap<String, String> anonymousVolumes) {
     /** The start of {@link #error} while a task that fails its health check keeps running. */
     public static final String UNHEALTHY = "unhealthy";
@@ -54,11 +58,38 @@ public record Status(
 
     public Status {
         hostPorts = List.copyOf(hostPorts);
-        warnings = warnings.size() <= Limits.STATUS_WARNINGS
-                ? List.copyOf(warnings)
-                : List.copyOf(warnings.subList(0, Limits.STATUS_WARNINGS));
+        typedWarnings = typedWarnings.size() <= Limits.STATUS_WARNINGS
+                ? List.copyOf(typedWarnings)
+                : List.copyOf(typedWarnings.subList(0, Limits.STATUS_WARNINGS));
         anonymousVolumes =
                 anonymousVolumes.isEmpty() ? NO_VOLUMES : Immutable.sorted((Map<String, String>) anonymousVolumes);
+    }
+
+    /** Creates a status whose message, error and warnings are known only as text. */
+    public Status(
+            Phase phase,
+            Instant at,
+            String message,
+            Optional<String> error,
+            Optional<Integer> exitCode,
+            Optional<String> container,
+            Optional<Instant> runningSince,
+            List<HostPort> hostPorts,
+            boolean halted,
+            List<String> warnings,
+            SortedMap<String, String> anonymousVolumes) {
+        this(
+                phase,
+                at,
+                TaskActivity.untyped(message),
+                error.map(TaskError.Untyped::new),
+                exitCode,
+                container,
+                runningSince,
+                hostPorts,
+                halted,
+                untypedWarnings(warnings),
+                anonymousVolumes);
     }
 
     /** Creates a status without anonymous volumes. */
@@ -108,18 +139,60 @@ public record Status(
                 phase, at, message, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
     }
 
+    /** A short description of the phase, such as {@code preparing}. */
+    public String message() {
+        return activity.text();
+    }
+
+    /** Why the task ended or cannot proceed. */
+    public Optional<TaskError> typedError() {
+        return storedError.map(TaskError::decoded);
+    }
+
+    /** Whether {@link #typedError} is of the given type. */
+    public boolean hasError(Class<? extends TaskError> type) {
+        return typedError().filter(type::isInstance).isPresent();
+    }
+
+    /** The text of {@link #typedError}. */
+    public Optional<String> error() {
+        return storedError.map(TaskError::text);
+    }
+
+    /** The texts of {@link #typedWarnings}. */
+    public List<String> warnings() {
+        return typedWarnings.isEmpty()
+                ? List.of()
+                : typedWarnings.stream().map(TaskWarning::text).toList();
+    }
+
+    /** Returns a copy with only the text of the activity, error and warnings, as formats before 9 store it. */
+    public Status untyped() {
+        return new Status(
+                phase,
+                at,
+                message(),
+                error(),
+                exitCode,
+                container,
+                runningSince,
+                hostPorts,
+                halted,
+                warnings(),
+                anonymousVolumes);
+    }
+
     /** Whether the container runs but fails its health check. Only a project's tasks stay in that state. */
     public boolean unhealthy() {
-        return phase.started()
-                && error.filter(text -> text.startsWith(UNHEALTHY)).isPresent();
+        return phase.started() && hasError(TaskError.Unhealthy.class);
     }
 
     /** The approximate serialized length. */
     public int characters() {
-        return message.length()
-                + error.map(String::length).orElse(0)
+        return message().length()
+                + error().map(String::length).orElse(0)
                 + hostPorts.size() * HOST_PORT_LENGTH
-                + warnings.stream().mapToInt(String::length).sum()
+                + warnings().stream().mapToInt(String::length).sum()
                 + anonymousVolumes.entrySet().stream()
                         .mapToInt(volume ->
                                 volume.getKey().length() + volume.getValue().length())
@@ -132,14 +205,14 @@ public record Status(
         return new Status(
                 report.phase,
                 report.at,
-                report.message,
-                report.error,
+                report.activity,
+                report.storedError,
                 report.exitCode.or(() -> exitCode),
                 report.container.or(() -> container),
                 since,
                 report.hostPorts.isEmpty() ? hostPorts : report.hostPorts,
                 report.halted,
-                report.warnings,
+                report.typedWarnings,
                 report.anonymousVolumes.isEmpty() ? anonymousVolumes : report.anonymousVolumes);
     }
 
@@ -154,17 +227,32 @@ public record Status(
 
     /** Returns a copy in a later phase, keeping the container details. */
     public Status moved(Phase later, Instant when, String text) {
+        return withPhase(later, when, TaskActivity.untyped(text));
+    }
+
+    /** Returns a copy in the same or a later phase, keeping the container details. */
+    public Status withPhase(Phase later, Instant when, TaskActivity next) {
         return StatusCopy.of(this)
                 .phase(later)
                 .at(when)
-                .message(text)
+                .activity(next)
                 .halted(false)
                 .build();
     }
 
     /** Returns a copy with the warnings replaced. */
     public Status warning(List<String> texts) {
-        return StatusCopy.of(this).warnings(texts).build();
+        return withTypedWarnings(untypedWarnings(texts));
+    }
+
+    public Status withTypedWarnings(List<TaskWarning> warnings) {
+        return StatusCopy.of(this).typedWarnings(warnings).build();
+    }
+
+    private static List<TaskWarning> untypedWarnings(List<String> texts) {
+        return texts.isEmpty()
+                ? List.of()
+                : texts.stream().map(TaskWarning::untyped).toList();
     }
 
     public Status withAnonymousVolumes(SortedMap<String, String> volumes) {

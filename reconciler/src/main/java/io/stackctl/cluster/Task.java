@@ -1,6 +1,8 @@
 package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.TaskCopy;
+import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.cluster.reason.WaitReason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,11 +15,12 @@ import java.util.Optional;
  * @param after the task that must end before this task may start
  * @param notBefore the earliest start time, which implements the restart delay
  * @param addresses one address for each network in the spec, once allocated
- * @param waiting the user-facing reason that it is not scheduled or cannot start; empty if nothing blocks it
  * @param placed the revision that assigned the task to its node; other nodes can route traffic to the task once they
  *     have applied it; {@link Revision#ZERO} if no other node is affected
  * @param moving whether a rebalance has marked it for replacement by a task on a node with fewer tasks
+ * @param storedWaitReason {@link #waitReason} as it is stored, which is untyped before log format 9
  */
+@SuppressWarnings("exports") // The typed reasons are not API; their text is.
 public record Task(
         TaskKey key,
         SpecVersion version,
@@ -32,9 +35,9 @@ public record Task(
         Instant notBefore,
         Attempts attempts,
         List<TaskAddress> addresses,
-        Optional<String> waiting,
         Revision placed,
-        boolean moving) {
+        boolean moving,
+        Optional<WaitReason> storedWaitReason) {
     /** The prefix of {@link #waiting} when the task cannot start because of a node-local volume. */
     public static final String VOLUME_WAIT = "waiting for its data: ";
 
@@ -43,6 +46,43 @@ public record Task(
 
     public Task {
         addresses = List.copyOf(addresses);
+    }
+
+    /** Creates a task whose wait reason is known only as text. */
+    public Task(
+            TaskKey key,
+            SpecVersion version,
+            Slot slot,
+            Optional<NodeId> node,
+            Desired desired,
+            Status status,
+            Serving serving,
+            Birth born,
+            Instant createdAt,
+            Optional<TaskId> after,
+            Instant notBefore,
+            Attempts attempts,
+            List<TaskAddress> addresses,
+            Optional<String> waiting,
+            Revision placed,
+            boolean moving) {
+        this(
+                key,
+                version,
+                slot,
+                node,
+                desired,
+                status,
+                serving,
+                born,
+                createdAt,
+                after,
+                notBefore,
+                attempts,
+                addresses,
+                placed,
+                moving,
+                waiting.map(WaitReason.Untyped::new));
     }
 
     /** Creates a task that is not being rebalanced. */
@@ -156,23 +196,47 @@ public record Task(
                 && now.isBefore(notBefore);
     }
 
+    /** Returns why the managers do not schedule or start the task; empty if nothing blocks it. */
+    public Optional<WaitReason> waitReason() {
+        return storedWaitReason.map(WaitReason::decoded);
+    }
+
+    /** Whether {@link #waitReason} is of the given type. */
+    public boolean waitsFor(Class<? extends WaitReason> type) {
+        return waitReason().filter(type::isInstance).isPresent();
+    }
+
+    /** Returns the text of {@link #waitReason}. */
+    public Optional<String> waiting() {
+        return storedWaitReason.map(WaitReason::text);
+    }
+
     /** Returns why the task is not scheduled or cannot start, including a volume that its agent does not find. */
     public Optional<String> obstacle() {
-        return status.error()
-                .filter(reason -> alive() && reason.startsWith(VOLUME_WAIT))
-                .or(() -> waiting);
+        return isVolumeMissing() ? status.error() : waiting();
     }
 
     /** Returns the error of a task that has not ended because its container cannot be stopped. */
     public Optional<String> stopFailure() {
-        return status.error().filter(reason -> alive() && reason.startsWith(STOP_FAILURE));
+        return alive() && status.hasError(TaskError.CannotStop.class) ? status.error() : Optional.empty();
     }
 
     /** Returns why the task is waiting for a node-local volume; empty if it is not. */
     public Optional<String> volumeWait() {
-        return obstacle()
-                .filter(reason -> staying() && reason.startsWith(VOLUME_WAIT))
-                .map(reason -> reason.substring(VOLUME_WAIT.length()));
+        if (!staying()) {
+            return Optional.empty();
+        }
+        if (isVolumeMissing()) {
+            return status.typedError().map(TaskError::detail);
+        }
+        if (waitReason().orElse(null) instanceof WaitReason.Volume(var explanation)) {
+            return Optional.of(explanation);
+        }
+        return Optional.empty();
+    }
+
+    private boolean isVolumeMissing() {
+        return alive() && status.hasError(TaskError.MissingVolume.class);
     }
 
     /** Returns a copy with the given desired state. */
@@ -193,7 +257,7 @@ public record Task(
         return TaskCopy.of(this)
                 .node(Optional.of(nodeId))
                 .status(status.moved(Phase.ASSIGNED, at, "assigned"))
-                .waiting(Optional.empty())
+                .storedWaitReason(Optional.empty())
                 .placed(revision)
                 .build();
     }
@@ -218,7 +282,10 @@ public record Task(
             return Optional.empty();
         }
         var reported = status.merge(report);
-        return reported.equals(status.withTime(reported.at())) ? Optional.empty() : Optional.of(reporting(reported));
+        // An agent repeats its reports with or without types after a restart or an upgrade. That is no change.
+        boolean duplicate =
+                reported.untyped().equals(status.withTime(reported.at()).untyped());
+        return duplicate ? Optional.empty() : Optional.of(reporting(reported));
     }
 
     /** Returns a copy that may start only after the given predecessor has ended. */
@@ -240,7 +307,20 @@ public record Task(
     }
 
     public Task waitingFor(Optional<String> reason) {
-        return TaskCopy.of(this).waiting(reason).build();
+        return TaskCopy.of(this)
+                .storedWaitReason(reason.map(WaitReason.Untyped::new))
+                .build();
+    }
+
+    /**
+     * Returns a copy with the reason, or this task if it already shows the reason's text. Formats before 9 store only
+     * the text, so comparing the reasons themselves would rewrite the task in every tick.
+     */
+    public Task withWaitReason(WaitReason reason) {
+        if (waiting().equals(Optional.of(reason.text()))) {
+            return this;
+        }
+        return TaskCopy.of(this).storedWaitReason(Optional.of(reason)).build();
     }
 
     /** Marks the task to be replaced on another node. */

@@ -93,7 +93,7 @@ final class Previews {
                         nodes.put(key(planned), node);
                         withLocations = withLocations.with(records);
                     }
-                    case VolumeScheduler.Decision.Waiting(var reason) -> reasons.put(key(planned), reason);
+                    case VolumeScheduler.Decision.Waiting(var reason) -> reasons.put(key(planned), reason.text());
                 }
             }
         }

@@ -4,6 +4,7 @@ import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.template.TerminalText;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ public final class Problems {
                 line(stack, ProblemLimits.MAX_SUBJECT_LENGTH),
                 // Strip health check output: it can contain anything, including secrets, and notifications leave the
                 // cluster.
-                line(TaskFailureCause.withoutProbeOutput(message), ProblemLimits.MAX_MESSAGE_LENGTH)));
+                line(TaskError.redactProbeOutput(message), ProblemLimits.MAX_MESSAGE_LENGTH)));
     }
 
     void addUnresolved(String kind, String id) {

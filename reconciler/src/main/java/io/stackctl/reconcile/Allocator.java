@@ -3,6 +3,7 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,7 @@ final class Allocator implements Stage {
                         .filter(_ -> task.after().isEmpty())
                         .map(old -> task.following(old.id()))
                         .orElse(task)
-                        .waitingFor(Optional.of(reason));
+                        .withWaitReason(new WaitReason.Network(reason));
                 if (!waitingTask.equals(task)) {
                     draft.put(waitingTask);
                 }

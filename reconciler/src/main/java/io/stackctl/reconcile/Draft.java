@@ -13,6 +13,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Workload;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeScheduler;
@@ -289,6 +290,14 @@ final class Draft {
 
     boolean put(Task task) {
         return put(new Change.PutTask(task));
+    }
+
+    /** Records why the task waits, unless that is recorded already. */
+    void putWaitReason(Task task, WaitReason reason) {
+        Task waiting = task.withWaitReason(reason);
+        if (!waiting.equals(task)) {
+            put(waiting);
+        }
     }
 
     /** Schedules a tick for the service at the given time. */

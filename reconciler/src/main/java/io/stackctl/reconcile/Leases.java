@@ -3,6 +3,7 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.schedule.Place;
 import java.util.Optional;
 
@@ -50,13 +51,7 @@ final class Leases {
         return Optional.empty();
     }
 
-    static String describe(Draft draft, Task holder) {
-        return "task " + holder.id() + " may still run on node "
-                + holder.node().orElseThrow()
-                + (outlivesLease(draft, holder)
-                        ? ", which could not stop its container; restart the node, or remove it from the cluster if it is powered off"
-                        : " until its lease expires");
-    }
+    static WaitReason waitReason(Draft draft, Task holder) { return new WaitReason.LeaseHolder(holder.id().value(), holder.node().orElseThrow().value(), outlivesLease(draft, holder)); }
 
     /**
      * Whether the task may keep running after its lease expires, because its node has failed to kill the container and

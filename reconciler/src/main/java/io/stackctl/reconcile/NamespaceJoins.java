@@ -5,6 +5,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.spec.project.SharedNamespaces;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Optional;
  */
 /** Replaces a task when the container whose namespaces it joined is stopped or replaced, whatever its restart policy. */
 final class NamespaceJoins implements Stage {
-    private static final String WAIT_PREFIX = "waiting to join the namespaces of ";
+    
 
     @Override
     public void run(Draft draft) {
@@ -55,15 +56,12 @@ final class NamespaceJoins implements Stage {
     }
 
     /** Why the task may not start yet; empty if it may. */
-    static Optional<String> obstacle(Draft draft, Task task) {
+    static Optional<WaitReason> obstacle(Draft draft, Task task) {
         return awaitedOwner(draft, task)
-                .map(name -> WAIT_PREFIX + name + ", which needs one running task on this node");
+                .map(WaitReason.NamespaceOwner::new);
     }
 
-    /** Whether the task waits for an owner. */
-    static boolean waitsForOwner(Task task) {
-        return task.waiting().filter(reason -> reason.startsWith(WAIT_PREFIX)).isPresent();
-    }
+    
 
     /** Whether the owner that the task waits for is still rolling out, or has become joinable since the last check. */
     static boolean ownerMayBecomeJoinable(Draft draft, Task task) {

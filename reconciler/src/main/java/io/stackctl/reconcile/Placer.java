@@ -8,6 +8,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.schedule.Group;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Place;
@@ -88,7 +89,7 @@ final class Placer implements Stage {
                     boolean due = !draft.now().isBefore(task.notBefore());
                     if (due && Allocator.isUnscheduled(task) && Addresses.isAllocated(draft, task)) {
                         if (portWaitReason.isPresent()) {
-                            markPending(draft, service, task, portWaitReason.get());
+                            markPending(draft, service, task, new WaitReason.Network(portWaitReason.get()));
                         } else {
                             candidates.add(candidate(service, place, task));
                         }
@@ -198,7 +199,7 @@ final class Placer implements Stage {
                     draft,
                     candidate.service(),
                     task,
-                    placements.reasons().getOrDefault(task.key(), "no suitable node"));
+                    new WaitReason.Unschedulable(placements.reasons().getOrDefault(task.key(), "no suitable node")));
         } else {
             place(draft, candidate.service(), task, node, List.of());
         }
@@ -206,7 +207,8 @@ final class Placer implements Stage {
 
     private static void place(Draft draft, Service service, Task task, NodeId node, List<Change> volumes) {
         switch (Addresses.allocateGateways(draft, task, node)) {
-            case Addresses.Allocation.Unavailable(var reason, var _) -> markPending(draft, service, task, reason);
+            case Addresses.Allocation.Unavailable(var reason, var _) ->
+                markPending(draft, service, task, new WaitReason.Network(reason));
             case Addresses.Allocation.Allocated(var gateways) -> {
                 var changes = new ArrayList<Change>(gateways);
                 changes.addAll(volumes);
@@ -219,10 +221,8 @@ final class Placer implements Stage {
         }
     }
 
-    private static void markPending(Draft draft, Service service, Task task, String reason) {
-        if (!task.waiting().equals(Optional.of(reason))) {
-            draft.put(task.waitingFor(Optional.of(reason)));
-        }
+    private static void markPending(Draft draft, Service service, Task task, WaitReason reason) {
+        draft.putWaitReason(task, reason);
         draft.keepAwake(service);
     }
 }

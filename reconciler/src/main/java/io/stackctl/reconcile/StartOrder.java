@@ -9,8 +9,8 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
-import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.plan.PreDeployDependencies;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
@@ -50,13 +50,9 @@ final class StartOrder {
     record UnmetDependency(Service service, String shortName, Condition condition) {
         /** The dependency and its condition, in compose file syntax. */
         String describe() {
-            return "depends_on " + shortName + ": "
-                    + switch (condition) {
-                        case STARTED -> "service_started";
-                        case HEALTHY -> "service_healthy";
-                        case COMPLETED -> "service_completed_successfully";
-                    };
-        }
+            return waitReason().text(); }
+
+WaitReason waitReason() { return new WaitReason.Dependency(shortName, condition); }
     }
 
     /**
@@ -125,8 +121,8 @@ final class StartOrder {
         // up.
         return unmet.isEmpty()
                 ? isBlocked(task)
-                        && !Writers.waitsForStorage(task)
-                        && (!NamespaceJoins.waitsForOwner(task) || NamespaceJoins.ownerMayBecomeJoinable(draft, task))
+                        && !task.waitsFor(WaitReason.Storage.class)
+                        && (!task.waitsFor(WaitReason.NamespaceOwner.class) || NamespaceJoins.ownerMayBecomeJoinable(draft, task))
                 : projectOrder(service).isPresent() || unmet.get().service().progress() instanceof Progress.Rolling;
     }
 
@@ -240,7 +236,7 @@ final class StartOrder {
     /** Whether the task's process is known to have started. A task with a health check does not have to be healthy. */
     static boolean hasStarted(Task task) {
         return task.phase() == Phase.STARTING
-                ? task.status().message().equals(Status.PROCESS_STARTED)
+                ? task.status().activity().isProcessStarted()
                 : mayHaveStarted(task);
     }
 

@@ -3,6 +3,7 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.schedule.Place;
 import java.util.Optional;
 
@@ -53,12 +54,12 @@ final class Starter implements Stage {
         if (draft.now().isBefore(task.notBefore())) {
             draft.wakeAt(service, task.notBefore());
         } else if (leaseHolder.isPresent() && draft.isLost(leaseHolder.get().node())) {
-            markWaiting(draft, service, task, Leases.describe(draft, leaseHolder.get()));
+            markWaiting(draft, service, task, Leases.waitReason(draft, leaseHolder.get()));
         } else if (leaseHolder.isPresent()) {
             return; // Its agent will report when it ends.
         } else if (task.after().isPresent() ? isSlotFree(draft, place, task) : isScheduledOrOnlyTask(place, task)) {
             var obstacle = order.blockingDependency(service, place, task)
-                    .map(StartOrder.UnmetDependency::describe)
+                    .map(StartOrder.UnmetDependency::waitReason)
                     .or(() -> writers.obstacle(task))
                     .or(() -> NamespaceJoins.obstacle(draft, task));
             if (obstacle.isPresent()) {
@@ -74,10 +75,7 @@ final class Starter implements Stage {
      * Records why the task waits; it is still scheduled and prepared meanwhile. While it has no node, the scheduling
      * reason takes precedence.
      */
-    private static void markWaiting(Draft draft, Service service, Task task, String reason) {
-        if (task.node().isPresent() && !task.waiting().equals(Optional.of(reason))) {
-            draft.put(task.waitingFor(Optional.of(reason)));
-        }
+    private static void markWaiting(Draft draft, Service service, Task task, WaitReason reason) { if (task.node().isPresent()) { draft.putWaitReason(task, reason); }
         draft.keepAwake(service);
     }
 

@@ -12,6 +12,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.WaitReason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ final class TaskFactory {
             Optional<TaskId> after,
             Instant notBefore,
             Attempts attempts) {
-        return new Task(
+        Task task = new Task(
                 new TaskKey(service.id(), new TaskId(draft.ids().next())),
                 version,
                 slot,
@@ -73,6 +74,10 @@ final class TaskFactory {
                 notBefore,
                 attempts,
                 List.of(),
-                notBefore.isAfter(draft.now()) ? Optional.of("waiting for the restart delay") : Optional.empty());
+                Optional.empty());
+        if (notBefore.isAfter(draft.now())) {
+            return task.withWaitReason(new WaitReason.RestartDelay());
+        }
+        return task;
     }
 }

@@ -10,6 +10,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.release.Release;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Rollout;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * is valid for one stage.
  */
 final class Writers {
-    private static final String WAIT_PREFIX = "waiting for exclusive use of ";
+    
 
     /** A task's priority for using the storage, lowest first. */
     private enum Rank {
@@ -64,12 +65,11 @@ final class Writers {
     }
 
     /** Why the task must not start yet; empty if no rival is in its way. */
-    Optional<String> obstacle(Task task) {
+    Optional<WaitReason> obstacle(Task task) {
         return rivals(task)
                 .filter(other -> mayRun(other.task()) || (other.precedence() > 0 && isAboutToRun(other.task())))
                 .findFirst()
-                .map(other -> WAIT_PREFIX + other.storage().description() + ", which service "
-                        + service(other.task()).name() + " writes");
+                .map(other -> new WaitReason.Storage(other.storage().description(), service(other.task()).name()));
     }
 
     /** Whether a rival may ever outrank the task while its service and stack stay as they are. */
@@ -87,13 +87,10 @@ final class Writers {
                 .filter(otherWriter -> otherWriter.precedence() > 0)
                 .map(OtherWriter::task)
                 .anyMatch(other ->
-                        other.desired() == Desired.READY && other.phase() == Phase.READY && waitsForStorage(other));
+                        other.desired() == Desired.READY && other.phase() == Phase.READY && other.waitsFor(WaitReason.Storage.class));
     }
 
-    /** Whether the task is held because of a rival. */
-    static boolean waitsForStorage(Task task) {
-        return task.waiting().filter(reason -> reason.startsWith(WAIT_PREFIX)).isPresent();
-    }
+    
 
     private static boolean mayRun(Task task) {
         return task.desired() != Desired.READY && (task.wanted() || task.node().isPresent());

@@ -5,6 +5,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Scheduler;
 import io.stackctl.spec.RunOnce;
@@ -136,21 +137,23 @@ final class GroupAffinity {
     }
 
     /** Explains why a task of the group has no node. */
-    String pendingReason(ClusterState state, NodeLoads loads, SpecKey key, LocatedGroup located) {
+    WaitReason pendingReason(ClusterState state, NodeLoads loads, SpecKey key, LocatedGroup located) {
         var spec = state.spec(key);
         var serviceName = RunOnce.source(spec).orElse(spec.name());
         var others = list(located.group().names().stream()
                 .filter(name -> !name.equals(serviceName))
                 .toList());
         if (!(located.location() instanceof Result.OnNode(var node, var volume))) {
-            return "must share a node with " + others + ", but no node can run all of them now";
+            return new WaitReason.Unschedulable(
+                    "must share a node with " + others + ", but no node can run all of them now");
         }
         var rejection = Scheduler.whyNot(loads, key, Optional.of(node));
-        return volume.filter(name -> !VolumeReasons.isNew(state, name))
-                .map(name -> VolumeReasons.nodeUnavailable(state, name, node, rejection)
-                        + " (the service shares its node with " + others + ")")
-                .orElseGet(() ->
-                        "must share node " + VolumeReasons.name(state, node) + " with " + others + ": " + rejection);
+        if (volume.isPresent() && !VolumeReasons.isNew(state, volume.get())) {
+            return new WaitReason.Volume(VolumeReasons.nodeUnavailable(state, volume.get(), node, rejection)
+                    + " (the service shares its node with " + others + ")");
+        }
+        return new WaitReason.Unschedulable(
+                "must share node " + VolumeReasons.name(state, node) + " with " + others + ": " + rejection);
     }
 
     /** Why the service's group, or the part of it that shares namespaces, cannot run on one node; empty if it can. */

@@ -329,8 +329,7 @@ public final class VolumeOperations {
                     volume.name(), volume.restores().getFirst()));
         }
         return refused(VolumeReasons.transferInProgress(
-                                state, volume.name(), volume.transfer().orElseThrow())
-                        .substring(Task.VOLUME_WAIT.length())
+                        state, volume.name(), volume.transfer().orElseThrow())
                 + "; wait until the transfer has finished. An interrupted transfer expires after "
                 + Limits.VOLUME_TRANSFER_LEASE.toSeconds()
                 + " s");

@@ -6,7 +6,6 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Task;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -32,9 +31,9 @@ public final class VolumeReasons {
     /** {@code rejection}: why the scheduler does not use the node. */
     static String nodeUnavailable(ClusterState state, String volume, NodeId id, String rejection) {
         var name = name(state, id);
-        var prefix = Task.VOLUME_WAIT + "volume " + volume + " is on node " + name;
+        var prefix = "volume " + volume + " is on node " + name;
         if (isNew(state, volume)) {
-            return Task.VOLUME_WAIT + "node " + name + " " + writableCopyReason(rejection);
+            return "node " + name + " " + writableCopyReason(rejection);
         }
         var found = state.nodes().get(id);
         if (found.isEmpty()) {
@@ -110,7 +109,7 @@ public final class VolumeReasons {
     }
 
     static String transferInProgress(ClusterState state, String volume, LocalVolume.Transfer transfer) {
-        return Task.VOLUME_WAIT + "volume " + volume + " is being "
+        return "volume " + volume + " is being "
                 + transfer.from()
                         .map(from -> "moved from node " + name(state, from))
                         .orElse("imported")
@@ -148,7 +147,7 @@ public final class VolumeReasons {
     }
 
     static String limitReached(String volume) {
-        return Task.VOLUME_WAIT + "volume " + volume + " cannot be created, because the cluster has " + Limits.VOLUMES
+        return "volume " + volume + " cannot be created, because the cluster has " + Limits.VOLUMES
                 + " volumes; remove unused ones with `stackctl volume rm`";
     }
 }

@@ -9,6 +9,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Scheduler;
 import io.stackctl.spec.Immutable;
@@ -43,7 +44,16 @@ public final class VolumeScheduler {
         /** {@code records} are the volume location changes, which must be committed together with the placement. */
         record Placed(NodeId node, List<Change> records) implements Decision {}
 
-        record Waiting(String reason) implements Decision {}
+        @SuppressWarnings("exports") // The typed reasons are not API; their text is.
+        record Waiting(WaitReason waitReason) implements Decision {
+            public Waiting(String reason) {
+                this(new WaitReason.Untyped(reason));
+            }
+
+            public String reason() {
+                return waitReason.text();
+            }
+        }
     }
 
     private final VolumeIndex index;
@@ -109,7 +119,7 @@ public final class VolumeScheduler {
         var allowed = allowed(state, spec, slot);
         var blocker = transferReason(state, spec, slot, allowed).or(() -> limitReason(state, spec, slot));
         if (blocker.isPresent()) {
-            return new Decision.Waiting(blocker.get());
+            return new Decision.Waiting(new WaitReason.Volume(blocker.get()));
         }
         var group = groups.of(state, currentSpec(state, key));
         var groupNodes =
@@ -177,16 +187,16 @@ public final class VolumeScheduler {
                 .toList();
     }
 
-    private static String pendingReason(
+    private static WaitReason pendingReason(
             ClusterState state, NodeLoads loads, SpecKey key, Slot slot, VolumeAffinity.Nodes allowed) {
         return switch (allowed) {
             case VolumeAffinity.Nodes.Any _, VolumeAffinity.Nodes.Preferred _ ->
-                Scheduler.whyNot(
-                        loads, key, slot instanceof Slot.OnNode(var node) ? Optional.of(node) : Optional.empty());
+                new WaitReason.Unschedulable(Scheduler.whyNot(
+                        loads, key, slot instanceof Slot.OnNode(var node) ? Optional.of(node) : Optional.empty()));
             case VolumeAffinity.Nodes.Only(var nodes, var volume) ->
-                VolumeReasons.nodeUnavailable(
-                        state, volume, nodes.first(), Scheduler.whyNot(loads, key, Optional.of(nodes.first())));
-            case VolumeAffinity.Nodes.Split(var volumes) -> Task.VOLUME_WAIT + VolumeReasons.split(state, volumes);
+                new WaitReason.Volume(VolumeReasons.nodeUnavailable(
+                        state, volume, nodes.first(), Scheduler.whyNot(loads, key, Optional.of(nodes.first()))));
+            case VolumeAffinity.Nodes.Split(var volumes) -> new WaitReason.Volume(VolumeReasons.split(state, volumes));
         };
     }
 
@@ -200,7 +210,7 @@ public final class VolumeScheduler {
             var volume = state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
             for (var restore : volume.restores()) {
                 if (mayUse(node -> volume.blocks(restore, node), slot, allowed)) {
-                    return Optional.of(Task.VOLUME_WAIT + VolumeReasons.restoreInProgress(mount.name(), restore));
+                    return Optional.of(VolumeReasons.restoreInProgress(mount.name(), restore));
                 }
             }
             var transfer = volume.transfer();

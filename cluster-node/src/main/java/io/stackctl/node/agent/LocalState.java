@@ -145,6 +145,11 @@ public final class LocalState {
         return reportBuilder(key).setStatus(StatusCodec.toMessage(status)).build();
     }
 
+    /** The file keeps its format, so that a node can return to the previous version, which rejects unknown fields. */
+    private static TaskReport savedReport(TaskKey key, Status status) {
+        return report(key, status.untyped());
+    }
+
     private static TaskReport.Builder reportBuilder(TaskKey key) {
         return TaskReport.newBuilder()
                 .setServiceId(key.service().value())
@@ -206,7 +211,7 @@ public final class LocalState {
                         .setRevision(nodeState.revision().value()));
         after.statuses().forEach((key, status) -> {
             if (!status.equals(before.statuses().get(key))) {
-                change.addReports(report(key, status));
+                change.addReports(savedReport(key, status));
             }
         });
         before.statuses().keySet().stream()
@@ -224,7 +229,7 @@ public final class LocalState {
 
     private void writeSnapshot(SavedState state) throws IOException {
         var saved = message(state.nodeState().node(), DesiredNodeStateCodec.toMessage(state.nodeState()));
-        state.statuses().forEach((key, status) -> saved.addReports(report(key, status)));
+        state.statuses().forEach((key, status) -> saved.addReports(savedReport(key, status)));
         var content = saved.build().toByteArray();
         Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
         DurableFiles.replace(file, content);

@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recovers typed reasons from the sentences that stood for them before log format 9. It is the only class that may
- * interpret stackctl's own text. Codecs call it when a message lacks the typed field, and so do the released constructors
- * that take only text.
+ * Recovers typed reasons from the sentences that stood for them before log format 9. Only this class and its part
+ * for tasks, {@link LegacyTaskText}, may interpret stackctl's own text. Codecs call it when a message lacks the typed
+ * field, and so do the released constructors that take only text.
  *
  * <p>The sentences here are a stored format. Do not share them with the code that renders text, and never change them.
  */

@@ -28,7 +28,7 @@ import io.stackctl.wire.proto.StackSpecMessage;
 public final class SpecCodec {
     private static final EnumTable<EndpointMode, EndpointModeMessage> ENDPOINT_MODE =
             EnumTable.of(EndpointMode.class, EndpointModeMessage.class, "ENDPOINT_MODE_");
-    private static final EnumTable<Dependencies.Condition, DependencyConditionMessage> CONDITION =
+    static final EnumTable<Dependencies.Condition, DependencyConditionMessage> CONDITION =
             EnumTable.of(Dependencies.Condition.class, DependencyConditionMessage.class, "DEPENDENCY_CONDITION_");
 
     private static final EnumTable<Schedule.Overlap, ScheduleOverlapMessage> OVERLAP =

@@ -2,13 +2,23 @@ package io.stackctl.wire;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.wire.proto.HostPortMessage;
 import io.stackctl.wire.proto.PhaseMessage;
 import io.stackctl.wire.proto.StatusMessage;
+import io.stackctl.wire.proto.TaskActivityMessage;
+import io.stackctl.wire.proto.TaskWarningMessage;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Converts the task statuses that agents report to and from messages. */
 public final class StatusCodec {
     private static final EnumTable<Phase, PhaseMessage> PHASE = EnumTable.of(Phase.class, PhaseMessage.class, "PHASE_");
+    private static final EnumTable<TaskActivity.Kind, TaskActivityMessage> ACTIVITY =
+            EnumTable.of(TaskActivity.Kind.class, TaskActivityMessage.class, "TASK_ACTIVITY_");
+    private static final EnumTable<TaskWarning.Kind, TaskWarningMessage> WARNING =
+            EnumTable.of(TaskWarning.Kind.class, TaskWarningMessage.class, "TASK_WARNING_");
 
     private StatusCodec() {}
 
@@ -16,8 +26,12 @@ public final class StatusCodec {
         var message = StatusMessage.newBuilder()
                 .setPhase(PHASE.toMessage(status.phase()))
                 .setAt(Scalars.toMessage(status.at()))
-                .setMessage(status.message());
-        status.error().ifPresent(message::setError);
+                .setMessage(status.message())
+                .setActivity(ACTIVITY.toMessage(status.activity().kind()));
+        status.storedError().ifPresent(error -> TaskReasonCodec.write(error, message));
+        if (status.typedWarnings().stream().anyMatch(warning -> warning.kind() != TaskWarning.Kind.UNTYPED)) {
+            status.typedWarnings().forEach(warning -> message.addWarningKinds(WARNING.toMessage(warning.kind())));
+        }
         status.exitCode().ifPresent(message::setExitCode);
         status.container().ifPresent(message::setContainer);
         status.runningSince().map(Scalars::toMessage).ifPresent(message::setRunningSince);
@@ -40,15 +54,26 @@ public final class StatusCodec {
         return new Status(
                 PHASE.fromMessage(message.getPhase()),
                 Scalars.fromMessage(message.getAt()),
-                message.getMessage(),
-                Decoding.when(message.hasError(), message.getError()),
+                new TaskActivity(ACTIVITY.fromMessage(message.getActivity()), message.getMessage()),
+                Decoding.when(message.hasError(), message, TaskReasonCodec::readError),
                 Decoding.when(message.hasExitCode(), message.getExitCode()),
                 Decoding.when(message.hasContainer(), message.getContainer()),
                 Decoding.when(message.hasRunningSince(), message.getRunningSince(), Scalars::fromMessage),
                 Decoding.each(message.getHostPortsList(), StatusCodec::hostPort),
                 message.getHalted(),
-                message.getWarningsList(),
+                warnings(message),
                 Pairs.fromMessages(message.getAnonymousVolumesList()));
+    }
+
+    private static List<TaskWarning> warnings(StatusMessage message) throws DecodeException {
+        var warnings = new ArrayList<TaskWarning>();
+        for (int index = 0; index < message.getWarningsCount(); index++) {
+            TaskWarning.Kind kind = index < message.getWarningKindsCount()
+                    ? WARNING.fromMessage(message.getWarningKinds(index))
+                    : TaskWarning.Kind.UNTYPED;
+            warnings.add(new TaskWarning(kind, message.getWarnings(index)));
+        }
+        return warnings;
     }
 
     private static Status.HostPort hostPort(HostPortMessage message) throws DecodeException {

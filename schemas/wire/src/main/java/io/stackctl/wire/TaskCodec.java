@@ -49,7 +49,7 @@ public final class TaskCodec {
                 .forEach(address -> message.addAddresses(TaskAddressMessage.newBuilder()
                         .setNetwork(address.network().value())
                         .setAddress(address.address().bits())));
-        task.waiting().ifPresent(message::setWaiting);
+        task.storedWaitReason().ifPresent(reason -> TaskReasonCodec.write(reason, message));
         return message.setPlaced(task.placed().value()).setMoving(task.moving()).build();
     }
 
@@ -72,9 +72,9 @@ public final class TaskCodec {
                 Scalars.fromMessage(message.getNotBefore()),
                 attempts(message.getAttempts()),
                 Decoding.each(message.getAddressesList(), TaskCodec::address),
-                Decoding.when(message.hasWaiting(), message.getWaiting()),
                 new Revision(message.getPlaced()),
-                message.getMoving());
+                message.getMoving(),
+                Decoding.when(message.hasWaiting(), message, TaskReasonCodec::readWaitReason));
     }
 
     static TaskAddress address(TaskAddressMessage message) {

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
 import java.time.Duration;
@@ -100,7 +101,7 @@ public final class TaskRows {
      *
      * @param tasks the names of the tasks
      */
-    public record Warning(List<String> tasks, String text) {
+    public record Warning(List<String> tasks, TaskWarning.Kind kind, String text) {
         /**
          * The maximum number of names shown. Many tasks share a warning when a node lacks a feature that the service
          * needs.
@@ -121,18 +122,18 @@ public final class TaskRows {
 
     /** Returns the warnings of the listed tasks that should be running. */
     public static List<Warning> warnings(Responses.Tasks response, Filters filters, Options options) {
-        var names = new LinkedHashMap<String, List<String>>();
+        var names = new LinkedHashMap<TaskWarning, List<String>>();
         var rows = new TaskRows(response, options);
         for (NamedTask entry : rows.tasks(filters)) {
             if (entry.task().wanted()) {
-                for (String text : rows.warnings(entry)) {
-                    names.computeIfAbsent(Cells.oneLine(text), _ -> new ArrayList<>())
-                            .add(entry.name());
+                for (TaskWarning warning : rows.warnings(entry)) {
+                    var key = new TaskWarning(warning.decodedKind(), Cells.oneLine(warning.text()));
+                    names.computeIfAbsent(key, _ -> new ArrayList<>()).add(entry.name());
                 }
             }
         }
         var warnings = new ArrayList<Warning>();
-        names.forEach((text, tasks) -> warnings.add(new Warning(tasks, text)));
+        names.forEach((warning, tasks) -> warnings.add(new Warning(tasks, warning.kind(), warning.text())));
         return warnings;
     }
 
@@ -205,13 +206,18 @@ public final class TaskRows {
                 .put("CurrentState", state(task))
                 .put("Error", error(task, entry.service().tasks()))
                 .put("Ports", PortsCell.ofTask(task.status().hostPorts()))
-                .put("Warnings", Cells.oneLine(String.join("; ", warnings(entry))))
+                .put("Warnings", Cells.oneLine(warningText(entry)))
                 .row();
     }
 
-    private List<String> warnings(NamedTask entry) {
-        var warnings = new ArrayList<>(entry.task().status().warnings());
+    private String warningText(NamedTask entry) {
+        return String.join("; ", warnings(entry).stream().map(TaskWarning::text).toList());
+    }
+
+    private List<TaskWarning> warnings(NamedTask entry) {
+        var warnings = new ArrayList<>(entry.task().status().typedWarnings());
         StrandedVolumes.warning(entry.task(), spec(entry), entry.service().tasks(), this::hostname)
+                .map(TaskWarning::other)
                 .ifPresent(warnings::add);
         return warnings;
     }

@@ -6,17 +6,12 @@ import io.stackctl.cluster.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /** Explains why a task that has neither an error nor a scheduling problem is still not running. */
 public final class TaskWaits {
     /** Shorter waits are not reported, because they are normal when a task starts. */
     private static final Duration MIN_REPORTED_WAIT = Duration.ofSeconds(10);
-
-    /** Messages that only repeat the phase. */
-    private static final Set<String> ROUTINE_MESSAGES = Set.of("", "created", "prepared", "started");
 
     private TaskWaits() {}
 
@@ -29,10 +24,8 @@ public final class TaskWaits {
                 || now.isBefore(task.notBefore())) {
             return Optional.empty();
         }
-        var message = task.status().message();
-        if (!ROUTINE_MESSAGES.contains(message)
-                && !message.equals(task.phase().name().toLowerCase(Locale.ROOT))) {
-            return Optional.of(message);
+        if (task.status().activity().isWaiting()) {
+            return Optional.of(task.status().message());
         }
         if (task.phase() == Phase.READY && task.desired() == Desired.READY) {
             return serviceTasks.stream()

@@ -10,6 +10,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.problem.ProblemLimits;
 import io.stackctl.view.StackPhase;
 import java.time.Instant;
@@ -29,9 +30,6 @@ import java.util.function.Predicate;
  */
 public record ServiceHealth(
         Level level, State state, String reason, Optional<Task> failedTask, Optional<Instant> since) {
-
-    /** The waiting reason of a task that the scheduler has not tried to place yet. */
-    private static final String RESTART_DELAY = "waiting for the restart delay";
 
     /** The most urgent level comes first. */
     public enum Level {
@@ -262,9 +260,7 @@ public record ServiceHealth(
             return task.alive()
                     && task.staying()
                     && task.node().isEmpty()
-                    && task.waiting()
-                            .filter(message -> !message.equals(RESTART_DELAY))
-                            .isPresent();
+                    && task.waiting().isPresent() && !task.waitsFor(WaitReason.RestartDelay.class);
         }
 
         private Optional<ServiceHealth> stopProblem(Level level) {

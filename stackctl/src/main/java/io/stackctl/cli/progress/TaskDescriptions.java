@@ -8,6 +8,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.problem.TaskFailureCause;
 import io.stackctl.spec.Healthcheck;
 import java.time.Duration;
@@ -84,14 +85,10 @@ public final class TaskDescriptions {
 
     /** Returns the lines of the last health check output before the task was stopped as unhealthy. */
     public static List<String> healthcheckOutput(Task task) {
-        String error = task.status().error().orElse("");
-        int index = error.indexOf(TaskFailureCause.UNHEALTHY + ": ");
-        return index < 0
-                ? List.of()
-                : error.substring(index + TaskFailureCause.UNHEALTHY.length() + 2)
-                        .lines()
-                        .map(TaskDescriptions::oneLine)
-                        .toList();
+        if (task.status().typedError().orElse(null) instanceof TaskError.StoppedUnhealthy stopped) {
+            return stopped.detail().lines().map(TaskDescriptions::oneLine).toList();
+        }
+        return List.of();
     }
 
     /** Returns what a task is waiting for, or an empty string if it reports nothing. */

@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Phase;
-import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.node.agent.task.Inbox.Instructions;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
@@ -79,7 +79,7 @@ final class ContainerStop {
                         "abandoning container {}, which cannot be stopped: {}",
                         state.container().name(),
                         state.cause());
-                var error = Task.STOP_FAILURE + "it was disconnected and left on its node: " + state.cause();
+                var error = new TaskError.CannotStop("it was disconnected and left on its node: " + state.cause());
                 tracker.setStatus(Statuses.abandoned(
                         tracker.status(),
                         instructions.mustStop(),
@@ -93,7 +93,7 @@ final class ContainerStop {
         }
 
         tracker.setBlocked(
-                Task.STOP_FAILURE + obstacle.map(reason -> reason + ": ").orElse("") + state.cause());
+                new TaskError.CannotStop(obstacle.map(reason -> reason + ": ").orElse("") + state.cause()));
         if (tracker.phase() == Phase.RUNNING && !tracker.status().halted()) {
             tracker.setStatus(tracker.status().halt()); // Takes an unhealthy task out of the load balancers.
         }

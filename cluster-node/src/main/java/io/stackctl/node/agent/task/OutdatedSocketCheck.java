@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.task;
 
+import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.spec.DockerSocket;
@@ -14,11 +15,10 @@ final class OutdatedSocketCheck {
 
     static void check(TaskSockets sockets, ServiceSpec spec, ContainerState container, TaskStatusTracker tracker) {
         if (container.label(Labels.SOCKET_MOUNT).isEmpty() && sockets.redirectsAny(spec.container())) {
-            tracker.setWarning(
-                    DockerSocket.OUTDATED
-                            + " does not reach the cluster; to replace the task, run stackctl service update --force "
-                            + spec.name(),
-                    true);
+            String text = DockerSocket.OUTDATED
+                    + " does not reach the cluster; to replace the task, run stackctl service update --force "
+                    + spec.name();
+            tracker.setWarning(new TaskWarning(TaskWarning.Kind.OUTDATED_SOCKET, text), true);
         }
     }
 }

@@ -2,6 +2,8 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Health;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -57,7 +59,7 @@ final class RunningContainerCheck {
     private NextStep continueStart(TaskAssignment task, ContainerState container) throws RuntimeFailure {
         return switch (hooks.afterStart(task, container)) {
             case TaskHooks.PostStart.Running _ -> {
-                tracker.setMessage("running post_start hooks");
+                tracker.setWaiting("running post_start hooks");
                 yield NextStep.ON_SIGNAL;
             }
             case TaskHooks.PostStart.Failed(String error) -> {
@@ -68,7 +70,7 @@ final class RunningContainerCheck {
             case TaskHooks.PostStart.Succeeded _ -> {
                 NextStep next = checkHealth(task, container);
                 if (isStarting()) {
-                    tracker.setMessage(Status.PROCESS_STARTED);
+                    tracker.setActivity(TaskActivity.PROCESS_STARTED);
                 }
                 yield next;
             }
@@ -131,7 +133,7 @@ final class RunningContainerCheck {
             markRunning(container);
         }
         if (result.isListening() || result.problem().isPresent()) {
-            tracker.setError(result.problem());
+            tracker.setError(result.problem().map(TaskError.Other::new));
         }
         return new NextStep.OnSignal(result.recheckDelay());
     }

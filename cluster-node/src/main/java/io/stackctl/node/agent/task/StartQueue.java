@@ -1,6 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.FairLimit;
 import io.stackctl.view.TaskAssignment;
@@ -34,7 +35,7 @@ final class StartQueue {
             networkAwaited = context.readiness().await(task, AgentLimits.NETWORK_POLL_INTERVAL)
                     || context.leases().now().compareTo(deadline) >= 0;
             if (!networkAwaited) {
-                tracker.setMessage("waiting for this node to apply DNS and load balancer updates");
+                tracker.setWaiting("waiting for this node to apply DNS and load balancer updates");
             }
         }
         return !inbox.instructions().mustStop();
@@ -50,17 +51,17 @@ final class StartQueue {
         var priority = tracker.phase() == Phase.STARTING ? FairLimit.Priority.HIGH : FairLimit.Priority.NORMAL;
         var permit = context.startLimit()
                 .acquire(FairLimit.stackOf(task.spec()), priority, AgentLimits.START_WAIT_REPORT_DELAY, () -> {
-                    tracker.setMessage(WAITING);
+                    tracker.setWaiting(WAITING);
                     return !inbox.instructions().mustStop();
                 });
         if (permit.isPresent() && inbox.instructions().mustStop()) {
             permit.get().close();
             return Optional.empty();
         }
-        permit.ifPresent(_ -> tracker.setMessage(
+        permit.ifPresent(_ -> tracker.setActivity(
                 tracker.phase() == Phase.STARTING
-                        ? WAITING_FOR_ENGINE
-                        : tracker.phase().name().toLowerCase(Locale.ROOT)));
+                        ? TaskActivity.waiting(WAITING_FOR_ENGINE)
+                        : TaskActivity.routine(tracker.phase().name().toLowerCase(Locale.ROOT))));
         return permit;
     }
 }

@@ -1,13 +1,18 @@
 package io.stackctl.node.agent.task;
 
+import static io.stackctl.cluster.reason.TaskActivity.routine;
+
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.io.Strings;
 import io.stackctl.node.limits.AgentLimits;
 import java.time.Instant;
-import java.util.Locale;
+import java.util.ArrayList;
 import java.util.Optional;
 
 /** Builds task statuses, with Docker's messages where they exist. */
@@ -19,14 +24,14 @@ public final class Statuses {
         return new Status(
                 before.phase(),
                 before.at(),
-                before.message(),
-                before.error(),
+                before.activity(),
+                before.storedError(),
                 before.exitCode(),
                 Optional.of(container.container()),
                 before.runningSince(),
                 container.hostPorts().isEmpty() ? before.hostPorts() : container.hostPorts(),
                 false,
-                before.warnings(),
+                before.typedWarnings(),
                 container.anonymousVolumes());
     }
 
@@ -38,56 +43,52 @@ public final class Statuses {
         var observedPhase =
                 container.condition() == ContainerState.Condition.CREATED ? Phase.PREPARING : Phase.STARTING;
         var status = withContainer(recorded, container);
-        return status.phase().compareTo(observedPhase) < 0
-                ? status.moved(observedPhase, at, observedPhase.name().toLowerCase(Locale.ROOT))
-                : status;
+        var activity = observedPhase == Phase.STARTING ? TaskActivity.PROCESS_STARTED : routine("preparing");
+        return status.phase().compareTo(observedPhase) < 0 ? status.withPhase(observedPhase, at, activity) : status;
     }
 
     static Status running(Status before, Instant at) {
         return new Status(
                 Phase.RUNNING,
                 at,
-                "started",
+                routine("started"),
                 Optional.empty(),
                 Optional.empty(),
                 before.container(),
                 Optional.of(at),
                 before.hostPorts(),
                 false,
-                before.warnings(),
+                before.typedWarnings(),
                 before.anonymousVolumes());
     }
 
     /** The container's process exited on its own. */
     static Status exited(Status before, ContainerState container, Instant at) {
         if (container.exitCode() == 0 && container.error().isEmpty()) {
-            return ended(before, Phase.COMPLETE, at, "finished", Optional.empty(), Optional.of(0));
+            return ended(before, Phase.COMPLETE, at, routine("finished"), Optional.empty(), Optional.of(0));
         }
-        var error = new StringBuilder(exitMessage(container.exitCode()));
+        var details = new ArrayList<String>();
         if (container.outOfMemory()) {
-            error.append(": the container ran out of memory");
+            details.add("the container ran out of memory");
         }
-        container.error().ifPresent(text -> error.append(": ").append(text));
-        return failed(before, at, error.toString(), Optional.of(container.exitCode()));
+        container.error().ifPresent(details::add);
+        var error = new TaskError.Exited(container.exitCode(), String.join(": ", details));
+        return failed(before, at, error, Optional.of(container.exitCode()));
     }
 
     /** The agent stopped the container because its health check failed. */
     static Status unhealthy(Status before, int exitCode, Optional<String> lastProbe, Instant at) {
-        var error = exitMessage(exitCode) + ": dockerexec: unhealthy container" + output(lastProbe);
+        var error = new TaskError.StoppedUnhealthy(exitCode, output(lastProbe));
         return failed(before, at, error, Optional.of(exitCode));
     }
 
     /** The error of a task that keeps running although its health check fails. */
-    static String failingHealthCheckError(Optional<String> lastProbe) {
-        return Status.UNHEALTHY + output(lastProbe);
+    static TaskError failingHealthCheckError(Optional<String> lastProbe) {
+        return new TaskError.Unhealthy(output(lastProbe));
     }
 
     private static String output(Optional<String> lastProbe) {
-        return lastProbe
-                .map(String::strip)
-                .filter(text -> !text.isEmpty())
-                .map(text -> ": " + truncate(text))
-                .orElse("");
+        return Strings.truncate(lastProbe.orElse("").strip(), AgentLimits.MAX_PROBE_OUTPUT_LENGTH);
     }
 
     /** The agent stopped the container because it lost its address on a network. */
@@ -105,67 +106,72 @@ public final class Statuses {
 
     /** The agent stopped the task because its lease expired. A replacement may already be running elsewhere. */
     public static Status leaseExpired(Status before, Optional<Integer> exitCode, Instant at) {
-        var error = "lease expired: this node lost contact with the managers";
-        return ended(before, Phase.ORPHANED, at, "lease expired", Optional.of(error), exitCode);
+        var error = new TaskError.Other("lease expired: this node lost contact with the managers");
+        return ended(before, Phase.ORPHANED, at, routine("lease expired"), Optional.of(error), exitCode);
     }
 
     /** The task has no process and its engine is unreachable, so it is treated like a task on a lost node. */
     static Status engineLost(Status before, Instant at) {
-        var error = "the Docker Engine on its node stopped responding";
-        return ended(before, Phase.ORPHANED, at, "engine lost", Optional.of(error), Optional.empty());
+        var error = new TaskError.Other("the Docker Engine on its node stopped responding");
+        return ended(before, Phase.ORPHANED, at, routine("engine lost"), Optional.of(error), Optional.empty());
     }
 
     /** The agent stopped the task at the managers' request. */
     static Status shutdown(Status before, Optional<Integer> exitCode, Instant at) {
-        return ended(before, Phase.SHUTDOWN, at, "shutdown", Optional.empty(), exitCode);
+        return ended(before, Phase.SHUTDOWN, at, routine("shutdown"), Optional.empty(), exitCode);
     }
 
     /** The container cannot be stopped, and no longer blocks a replacement task. */
-    static Status abandoned(Status before, boolean requested, Instant at, String error) {
+    static Status abandoned(Status before, boolean requested, Instant at, TaskError error) {
         return ended(
                 before,
                 requested ? Phase.SHUTDOWN : Phase.FAILED,
                 at,
-                "abandoned",
+                routine("abandoned"),
                 Optional.of(error),
                 Optional.empty());
     }
 
     /** The task cannot continue. It is rejected if it had not reached the starting phase, and failed otherwise. */
     static Status failed(Status before, Instant at, String error, Optional<Integer> exitCode) {
+        return failed(before, at, new TaskError.Other(error), exitCode);
+    }
+
+    private static Status failed(Status before, Instant at, TaskError error, Optional<Integer> exitCode) {
         var phase = before.phase().compareTo(Phase.STARTING) < 0 ? Phase.REJECTED : Phase.FAILED;
-        return ended(before, phase, at, before.message(), Optional.of(error), exitCode);
+        return ended(before, phase, at, before.activity(), Optional.of(error), exitCode);
     }
 
     /** The task is temporarily blocked. It keeps its phase and shows the reason. */
-    static Status blocked(Status before, Instant at, String reason) {
-        var text = Strings.truncate(reason, io.stackctl.cluster.Limits.MESSAGE_LENGTH);
+    static Status blocked(Status before, Instant at, TaskError reason) {
+        var error = truncate(reason);
         // The new error replaces the one that marks the task as unhealthy, so set the halted flag to keep the task out
         // of the load balancers.
         boolean halted = before.halted() || (before.phase() == Phase.RUNNING && before.unhealthy());
-        return waiting(before, at, text, Optional.of(text), halted);
+        return waiting(before, at, TaskActivity.waiting(error.text()), Optional.of(error), halted);
     }
 
     /**
      * Sets the message and error without changing the phase, and clears the halted flag (the process exited during an
      * engine outage) because the engine is responding.
      */
-    static Status withMessage(Status before, Instant at, String message, Optional<String> error) {
-        return waiting(before, at, message, error, false);
+    static Status withMessage(Status before, Instant at, TaskActivity activity, Optional<TaskError> error) {
+        return waiting(before, at, activity, error, false);
     }
 
-    private static Status waiting(Status before, Instant at, String message, Optional<String> error, boolean halted) {
+    private static Status waiting(
+            Status before, Instant at, TaskActivity activity, Optional<TaskError> error, boolean halted) {
         return new Status(
                 before.phase(),
                 at,
-                message,
+                activity,
                 error,
                 before.exitCode(),
                 before.container(),
                 before.runningSince(),
                 before.hostPorts(),
                 halted,
-                before.warnings(),
+                before.typedWarnings(),
                 before.anonymousVolumes());
     }
 
@@ -173,28 +179,24 @@ public final class Statuses {
             Status before,
             Phase phase,
             Instant at,
-            String message,
-            Optional<String> error,
+            TaskActivity activity,
+            Optional<TaskError> error,
             Optional<Integer> exitCode) {
         return new Status(
                 phase,
                 at,
-                message,
-                error.map(text -> Strings.truncate(text, io.stackctl.cluster.Limits.MESSAGE_LENGTH)),
+                activity,
+                error.map(Statuses::truncate),
                 exitCode,
                 before.container(),
                 before.runningSince(),
                 before.hostPorts(),
                 false,
-                before.warnings(),
+                before.typedWarnings(),
                 before.anonymousVolumes());
     }
 
-    private static String exitMessage(int code) {
-        return "task: non-zero exit (" + code + ")";
-    }
-
-    private static String truncate(String text) {
-        return Strings.truncate(text, AgentLimits.MAX_PROBE_OUTPUT_LENGTH);
+    private static TaskError truncate(TaskError error) {
+        return error.withDetail(Strings.truncate(error.detail(), error.maxDetailLength(Limits.MESSAGE_LENGTH)));
     }
 }

@@ -4,6 +4,8 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.node.agent.task.Inbox.Instructions;
 import io.stackctl.node.docker.ContainerRuntime.Created;
 import io.stackctl.node.docker.ContainerState;
@@ -156,8 +158,8 @@ public final class TaskRunner implements Runnable {
             return shutDown(instructions.assignment());
         }
         return switch (tracker.phase()) {
-            case NEW, ASSIGNED -> advance(Phase.ACCEPTED, "accepted");
-            case ACCEPTED -> advance(Phase.PREPARING, "preparing");
+            case NEW, ASSIGNED -> advance(Phase.ACCEPTED, TaskActivity.routine("accepted"));
+            case ACCEPTED -> advance(Phase.PREPARING, TaskActivity.routine("preparing"));
             case PREPARING -> prepare(instructions);
             case READY -> stepReady(instructions);
             case STARTING, RUNNING -> watch(instructions);
@@ -216,13 +218,14 @@ public final class TaskRunner implements Runnable {
         Status status = tracker.status();
         // The engine returns warnings only on creation, so an existing container keeps its earlier warnings.
         if (!created.warnings().isEmpty()) {
-            status = status.warning(created.warnings());
+            status = status.withTypedWarnings(
+                    created.warnings().stream().map(TaskWarning::other).toList());
         }
         if (container.isPresent()) {
             status = Statuses.withContainer(status, container.get());
         }
         Phase phase = status.phase() == Phase.STARTING ? Phase.STARTING : Phase.READY;
-        tracker.setStatus(status.moved(phase, now(), "prepared"));
+        tracker.setStatus(status.withPhase(phase, now(), TaskActivity.routine("prepared")));
     }
 
     /**
@@ -231,9 +234,11 @@ public final class TaskRunner implements Runnable {
      */
     private NextStep awaitNamespaceOwners(Instructions instructions) {
         if (instructions.assignment().desired() == Desired.READY) {
-            return tracker.phase() == Phase.PREPARING ? advance(Phase.READY, "prepared") : NextStep.ON_SIGNAL;
+            return tracker.phase() == Phase.PREPARING
+                    ? advance(Phase.READY, TaskActivity.routine("prepared"))
+                    : NextStep.ON_SIGNAL;
         }
-        tracker.setMessage(NamespaceOwners.WAIT_MESSAGE);
+        tracker.setWaiting(NamespaceOwners.WAIT_MESSAGE);
         // Poll, because the engine's events wake only the runner of the task that owns the namespace.
         return NextStep.onSignalOrAfter(AgentLimits.NAMESPACE_POLL_INTERVAL);
     }
@@ -255,7 +260,7 @@ public final class TaskRunner implements Runnable {
         if (found.isEmpty()) {
             return prepare(instructions);
         }
-        return advance(Phase.STARTING, StartQueue.WAITING_FOR_ENGINE);
+        return advance(Phase.STARTING, TaskActivity.waiting(StartQueue.WAITING_FOR_ENGINE));
     }
 
     private NextStep watch(Instructions instructions) throws RuntimeFailure, InterruptedException {
@@ -351,12 +356,12 @@ public final class TaskRunner implements Runnable {
     }
 
     private NextStep waitWithMessage(String message) {
-        tracker.setMessage(message);
+        tracker.setWaiting(message);
         return NextStep.ON_SIGNAL;
     }
 
-    private NextStep advance(Phase phase, String message) {
-        tracker.setStatus(tracker.status().moved(phase, now(), message));
+    private NextStep advance(Phase phase, TaskActivity activity) {
+        tracker.setStatus(tracker.status().withPhase(phase, now(), activity));
         return NextStep.NOW;
     }
 

@@ -3,6 +3,9 @@ package io.stackctl.node.agent.task;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.node.io.Strings;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -37,35 +40,47 @@ final class TaskStatusTracker {
         onChange.accept(next);
     }
 
-    /** Sets the message without changing the phase. */
-    void setMessage(String message) {
-        if (!message.equals(status.message())) {
-            setStatus(status.moved(status.phase(), clock.instant(), Strings.truncate(message, Limits.MESSAGE_LENGTH)));
+    /** Shows what the task waits for, without changing the phase. */
+    void setWaiting(String message) {
+        setActivity(TaskActivity.waiting(Strings.truncate(message, Limits.MESSAGE_LENGTH)));
+    }
+
+    void setActivity(TaskActivity activity) {
+        if (!activity.text().equals(status.message())) {
+            setStatus(status.withPhase(status.phase(), clock.instant(), activity));
         }
     }
 
     /** Sets or clears the error without changing the message. */
-    void setError(Optional<String> error) {
-        if (!error.equals(status.error())) {
-            setStatus(Statuses.withMessage(status, clock.instant(), status.message(), error));
+    void setError(Optional<TaskError> error) {
+        if (!error.map(TaskError::text).equals(status.error())) {
+            setStatus(Statuses.withMessage(status, clock.instant(), status.activity(), error));
         }
     }
 
     /** Adds or removes a warning on the running task. */
     void setWarning(String text, boolean active) {
-        if (status.warnings().contains(text) != active) {
-            var warnings = new ArrayList<>(status.warnings());
+        setWarning(TaskWarning.other(text), active);
+    }
+
+    void setWarning(TaskWarning warning, boolean active) {
+        if (status.warnings().contains(warning.text()) != active) {
+            var warnings = new ArrayList<>(status.typedWarnings());
             if (active) {
-                warnings.add(text);
+                warnings.add(warning);
             } else {
-                warnings.remove(text);
+                warnings.removeIf(other -> other.text().equals(warning.text()));
             }
-            setStatus(status.warning(warnings));
+            setStatus(status.withTypedWarnings(warnings));
         }
     }
 
     /** Reports an engine failure that may be temporary. */
     void setBlocked(String reason) {
+        setBlocked(new TaskError.Other(reason));
+    }
+
+    void setBlocked(TaskError reason) {
         if (status.phase().terminal()) {
             return;
         }
@@ -90,8 +105,8 @@ final class TaskStatusTracker {
             setStatus(Statuses.withMessage(
                     status,
                     clock.instant(),
-                    showsFailure ? earlier.get().message() : status.message(),
-                    showsFailure ? earlier.get().error() : Optional.empty()));
+                    showsFailure ? earlier.get().activity() : status.activity(),
+                    showsFailure ? earlier.get().storedError() : Optional.empty()));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.stackctl.node.agent.task;
 
-import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.view.TaskAssignment;
 import io.stackctl.volume.VolumeCondition;
@@ -15,14 +15,11 @@ record TaskVolumes(TaskRunnerContext context, TaskStatusTracker tracker) {
             var condition = context.volumes().condition(name);
             if (condition != VolumeCondition.INTACT) {
                 var hostname = context.runtime().describe().hostname();
-                tracker.setError(condition.blockingReason(name, hostname).map(reason -> Task.VOLUME_WAIT + reason));
+                tracker.setError(condition.blockingReason(name, hostname).map(TaskError.MissingVolume::new));
                 return true;
             }
         }
-        if (tracker.status()
-                .error()
-                .filter(reason -> reason.startsWith(Task.VOLUME_WAIT))
-                .isPresent()) {
+        if (tracker.status().hasError(TaskError.MissingVolume.class)) {
             tracker.setError(Optional.empty());
         }
         return false;

@@ -6,6 +6,9 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.node.io.Strings;
 import io.stackctl.spec.AnonymousVolumes;
 import java.time.Instant;
@@ -31,24 +34,26 @@ public final class StatusReports {
         statuses.forEach((key, reported) -> state.tasks()
                 .get(key)
                 .filter(task -> task.node().equals(Optional.of(node)))
-                .flatMap(task -> task.hearing(
-                        sanitize(reported, now).withAnonymousVolumes(sanitizedAnonymousVolumes(state, reported))))
+                .flatMap(task -> task.hearing(sanitize(state, reported, now)))
                 .ifPresent(task -> changes.add(new Change.PutTask(task))));
         return changes;
     }
 
-    private static Status sanitize(Status reported, Instant now) {
+    private static Status sanitize(ClusterState state, Status reported, Instant now) {
         return new Status(
                 reported.phase(),
                 now,
-                truncate(reported.message()),
-                reported.error().map(StatusReports::truncate),
+                new TaskActivity(reported.activity().kind(), truncate(reported.message())),
+                reported.storedError().map(StatusReports::truncate),
                 reported.exitCode(),
                 reported.container().filter(id -> id.length() <= Limits.CONTAINER_ID_LENGTH),
                 Optional.empty(),
                 reported.hostPorts().stream().limit(Limits.HOST_PORTS).toList(),
                 reported.halted(),
-                reported.warnings().stream().map(StatusReports::truncate).toList());
+                reported.typedWarnings().stream()
+                        .map(warning -> new TaskWarning(warning.kind(), truncate(warning.text())))
+                        .toList(),
+                sanitizedAnonymousVolumes(state, reported));
     }
 
     private static SortedMap<String, String> sanitizedAnonymousVolumes(ClusterState state, Status reported) {
@@ -61,6 +66,10 @@ public final class StatusReports {
                     .forEach(volume -> volumes.put(volume.getKey(), volume.getValue()));
         }
         return volumes;
+    }
+
+    private static TaskError truncate(TaskError error) {
+        return error.withDetail(Strings.truncate(error.detail(), error.maxDetailLength(Limits.MESSAGE_LENGTH)));
     }
 
     private static String truncate(String text) {

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
  * task needs.
  */
 final class PullRunner {
-    static final String RATE_LIMITED = "the registry's rate limit is reached";
+    private static final String RATE_LIMITED = "the registry's rate limit is reached";
 
     private final ContainerRuntime runtime;
     private final PullLimits limits;

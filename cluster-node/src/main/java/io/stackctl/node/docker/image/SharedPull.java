@@ -18,6 +18,7 @@ final class SharedPull {
     private Optional<RuntimeFailure> failure = Optional.empty();
     private String detail = "";
     private OptionalLong rateLimitedSince = OptionalLong.empty();
+    private boolean rateLimited;
 
     /** Returns false if the pull has been cancelled or has ended. {@code onChange} is called on the pull's thread. */
     synchronized boolean join(TaskKey task, Runnable onChange) {
@@ -59,7 +60,7 @@ final class SharedPull {
 
     /** How long a rate limit has delayed the pull; empty if it is not rate limited now. */
     synchronized Optional<Duration> rateLimitedFor() {
-        return rateLimitedSince.isPresent() && detail.startsWith(PullRunner.RATE_LIMITED)
+        return rateLimited
                 ? Optional.of(Duration.ofNanos(System.nanoTime() - rateLimitedSince.getAsLong()))
                 : Optional.empty();
     }
@@ -67,12 +68,15 @@ final class SharedPull {
     void reportRateLimit(String text) {
         synchronized (this) {
             rateLimitedSince = OptionalLong.of(rateLimitedSince.orElseGet(System::nanoTime));
+            rateLimited = true;
+            detail = text;
         }
-        report(text);
+        listeners().forEach(Runnable::run);
     }
 
     void report(String text) {
         synchronized (this) {
+            rateLimited = false;
             detail = text;
         }
         listeners().forEach(Runnable::run);

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.FakeRuntime.Verb;
 import io.stackctl.node.agent.WorkerFixture;
@@ -103,6 +105,7 @@ class TaskRunnerTest {
 
         var status = bench.await("t1", Phase.FAILED);
         assertThat(status.error()).contains("task: non-zero exit (137)");
+        assertThat(status.storedError()).contains(new TaskError.Exited(137, ""));
         assertThat(status.exitCode()).contains(137);
         assertThat(bench.engine.of("t1")).as("kept for its logs").isPresent();
     }
@@ -112,6 +115,10 @@ class TaskRunnerTest {
         bench.follow(nodeState(1).with(task("t1").checked()));
         bench.await("t1", Phase.STARTING);
         Await.until("the container was started", WorkerFixture.LIMIT, () -> bench.engine.starts("t1") == 1);
+        Await.until(
+                "the start was reported",
+                WorkerFixture.LIMIT,
+                () -> bench.await("t1", Phase.STARTING).activity().equals(TaskActivity.PROCESS_STARTED));
 
         bench.engine.health("t1", Health.HEALTHY, "ok");
 

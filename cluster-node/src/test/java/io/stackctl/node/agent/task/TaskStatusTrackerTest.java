@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.TaskError;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ class TaskStatusTrackerTest {
     @Test
     void aTaskThatLivesOnAfterFailuresOfItsEngineServesAgainWhateverElseIsWrongWithIt() {
         account.setStatus(Status.of(Phase.RUNNING, Instant.EPOCH, "started"));
-        account.setError(Optional.of("nothing in the container is listening on port 80"));
+        account.setError(Optional.of(new TaskError.Other("nothing in the container is listening on port 80")));
         var complaining = account.status();
 
         account.setBlocked("cannot reach the Docker Engine");

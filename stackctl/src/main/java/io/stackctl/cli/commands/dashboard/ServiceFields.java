@@ -13,6 +13,8 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.inspect.Fields;
 import io.stackctl.release.Release;
 import io.stackctl.spec.Mode;
@@ -22,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Describes services for the dashboard page: the columns of {@code service ls}, their health, and the available
@@ -78,6 +81,13 @@ final class ServiceFields {
                 .object("health", health(service));
     }
 
+    /** Whether no node accepts a current task, or the task that made the rollout fail. */
+    private static boolean hasUnschedulableTask(ServiceState service, ServiceHealth health) {
+        return Stream.concat(
+                        health.failedTask().stream(), service.tasks().stream().filter(Task::staying))
+                .anyMatch(task -> task.waitsFor(WaitReason.Unschedulable.class));
+    }
+
     private Fields health(ServiceState service) {
         var health = ServiceHealth.of(service, nodes, now);
         var fields = new Fields()
@@ -85,6 +95,9 @@ final class ServiceFields {
                 .put("state", Value.of(health.state().text()))
                 .put("code", Value.of(health.state().name()))
                 .put("reason", Value.of(health.reason()));
+        if (hasUnschedulableTask(service, health)) {
+            fields.put("unschedulable", Value.of(true));
+        }
         health.since()
                 .ifPresent(since -> fields.put(
                         "since",

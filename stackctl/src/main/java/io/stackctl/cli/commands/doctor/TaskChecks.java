@@ -1,7 +1,7 @@
 package io.stackctl.cli.commands.doctor;
 
 import io.stackctl.cli.listing.TaskRows;
-import io.stackctl.spec.DockerSocket;
+import io.stackctl.cluster.reason.TaskWarning;
 import java.util.List;
 
 /** Reports tasks that are running, but not as their service specifies. */
@@ -10,12 +10,12 @@ public final class TaskChecks {
 
     public static List<Finding> of(List<TaskRows.Warning> warnings) {
         return warnings.stream()
-                .map(warning -> Finding.warn("tasks", warning.names() + ": " + warning.text(), remedy(warning.text())))
+                .map(warning -> Finding.warn("tasks", warning.names() + ": " + warning.text(), remedy(warning.kind())))
                 .toList();
     }
 
-    private static String remedy(String warning) {
-        return warning.startsWith(DockerSocket.OUTDATED)
+    private static String remedy(TaskWarning.Kind kind) {
+        return kind == TaskWarning.Kind.OUTDATED_SOCKET
                 ? "replace the tasks, or set x-docker-socket: engine if the service needs only its node's engine"
                 : "provide the missing feature on those nodes, or remove the setting from the service";
     }

@@ -61,7 +61,7 @@ export function remedies(service, stack) {
 
 /** `own` is set on the service's own page, whose heading already has its name. */
 export function ServiceProblem({ service, own }) {
-  const { level, state, reason, task, since } = service.health;
+  const { level, state, reason, task, since, unschedulable } = service.health;
   const actions = remedies(service, useCluster().stack(service.stack));
   const versions = betweenVersions(service);
   return h('article.card.problem', { class: level, 'aria-label': service.name },
@@ -75,7 +75,7 @@ export function ServiceProblem({ service, own }) {
       versions && h(Versions, { service }),
       h('div.cause',
         reason && h('p.reason', reason),
-        (service.health.code === 'CANNOT_BE_PLACED' || reason.includes('no suitable node')) && h(Rejections, { service }),
+        (service.health.code === 'CANNOT_BE_PLACED' || unschedulable) && h(Rejections, { service }),
         level === 'held' && service.canary && h('p.faint', 'Both versions receive traffic until you promote or abort the release.'),
         task && h(Fragment,
           task.probe.length > 0 && h('pre.excerpt', task.probe.map(line => `health check: ${line}`).join('\n')),

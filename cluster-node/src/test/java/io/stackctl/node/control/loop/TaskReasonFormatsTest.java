@@ -1,0 +1,128 @@
+package io.stackctl.node.control.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.cluster.reason.TaskWarning;
+import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.fixtures.RandomRecords;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.FieldFormats;
+import io.stackctl.wire.TaskCodec;
+import io.stackctl.wire.TransactionCodec;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the typed facts of a task in clusters of log formats 8 and 9. */
+class TaskReasonFormatsTest {
+    private static final NodeId NODE = new NodeId("n1");
+    private static final WaitReason STORAGE = new WaitReason.Storage("volume data", "db");
+    private static final Status UNHEALTHY = status(new TaskError.Unhealthy("503"));
+
+    private final Task assigned = RandomRecords.full(new Random(1))
+            .next(Task.class)
+            .reporting(Status.of(Phase.NEW, Instant.EPOCH, "created"))
+            .on(NODE, Instant.EPOCH);
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9})
+    void everyManagerReadsTheSameFacts(int format) throws DecodeException {
+        Task task = storedIn(format);
+
+        assertThat(readBy(format, task)).isEqualTo(task);
+        assertThat(task.waitReason()).contains(STORAGE);
+        assertThat(task.status().unhealthy()).isTrue();
+        assertThat(task.status().activity().isProcessStarted()).isTrue();
+    }
+
+    @Test
+    void anOlderClientGetsTheText() throws DecodeException {
+        Task task = readBy(8, assigned.reporting(UNHEALTHY).withWaitReason(STORAGE));
+
+        assertThat(task.waiting()).contains(STORAGE.text());
+        assertThat(task.status().error()).contains("unhealthy: 503");
+        assertThat(task.status()).isEqualTo(UNHEALTHY.untyped());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9})
+    void repeatingAFactRewritesNothing(int format) throws DecodeException {
+        Task task = storedIn(format);
+
+        assertThat(task.withWaitReason(STORAGE)).isSameAs(task);
+        assertThat(report(task, UNHEALTHY)).isEmpty();
+        assertThat(report(task, UNHEALTHY.untyped())).isEmpty();
+    }
+
+    @Test
+    void anEngineErrorThatResemblesAFailedHealthCheckIsNotOne() throws DecodeException {
+        Task task = report(assigned, status(new TaskError.Other("unhealthy storage driver")))
+                .orElseThrow();
+
+        assertThat(readBy(9, task).status().unhealthy()).isFalse();
+    }
+
+    @Test
+    void aLongErrorIsTruncatedAndKeepsItsType() {
+        Status tooLong = status(new TaskError.CannotStop("x".repeat(Limits.MESSAGE_LENGTH)));
+
+        Status stored = report(assigned, tooLong).orElseThrow().status();
+
+        assertThat(stored.storedError()).containsInstanceOf(TaskError.CannotStop.class);
+        assertThat(stored.error().orElseThrow()).hasSize(Limits.MESSAGE_LENGTH);
+    }
+
+    /** An unhealthy, waiting task as the managers decode it from the log. */
+    private Task storedIn(int format) throws DecodeException {
+        Change put =
+                new Change.PutTask(report(assigned, UNHEALTHY).orElseThrow().withWaitReason(STORAGE));
+        var transaction =
+                new Transaction(ClusterState.EMPTY.revision(), Instant.EPOCH, "test", List.of(), List.of(put));
+        var decoded = TransactionCodec.fromMessage(TransactionCodec.toMessage(transaction, format));
+        return ((Change.PutTask) decoded.changes().getFirst()).task();
+    }
+
+    private static Task readBy(int format, Task task) throws DecodeException {
+        return TaskCodec.fromMessage(FieldFormats.withoutNewerFields(TaskCodec.toMessage(task), format));
+    }
+
+    /** Returns the task that the leader writes, if any. */
+    private static Optional<Task> report(Task task, Status status) {
+        ClusterState state = ClusterState.EMPTY.with(new Change.PutTask(task));
+
+        return StatusReports.changes(state, NODE, new TreeMap<>(Map.of(task.key(), status)), Instant.EPOCH).stream()
+                .map(change -> ((Change.PutTask) change).task())
+                .findFirst();
+    }
+
+    private static Status status(TaskError error) {
+        return new Status(
+                Phase.STARTING,
+                Instant.EPOCH,
+                TaskActivity.PROCESS_STARTED,
+                Optional.of(error),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                false,
+                List.of(TaskWarning.other("no memory controller")),
+                new TreeMap<>());
+    }
+}

@@ -1,0 +1,108 @@
+package io.stackctl.cluster.reason;
+
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The part of {@link LegacyText} that decodes sentences about tasks. They are what version 1.0.0 wrote, so they must not
+ * follow later changes of wording.
+ */
+final class LegacyTaskText {
+    private static final String VOLUME = "waiting for its data: ";
+    private static final String CANNOT_STOP = "cannot stop its container: ";
+    private static final String STOPPED_UNHEALTHY = "dockerexec: unhealthy container";
+
+    private static final Pattern UNSCHEDULABLE = pattern("(?:no suitable node|must share ).*");
+    private static final Pattern NETWORK = pattern("(?:network|address|no free address|no free published port) .*");
+    private static final Pattern DEPENDENCY =
+            pattern("depends_on (.*): service_(started|healthy|completed)(?:_successfully)?");
+    private static final Pattern STORAGE = pattern("waiting for exclusive use of (.*), which service (.*) writes");
+    private static final Pattern NAMESPACE_OWNER = pattern("waiting to join the namespaces of ([^,]*).*");
+    private static final Pattern LEASE_HOLDER =
+            pattern("task (\\S+) may still run on node ([^ ,]+)(, which could not stop)?.*");
+    private static final Pattern UNHEALTHY = pattern("unhealthy(?:: )?(.*)");
+    private static final Pattern EXIT =
+            pattern("task: non-zero exit \\((-?\\d{1,9})\\)(: " + STOPPED_UNHEALTHY + ")?(?:: |\\z)(.*)");
+
+    private LegacyTaskText() {}
+
+    static WaitReason waitReason(String text) {
+        if (text.equals("waiting for the restart delay")) {
+            return new WaitReason.RestartDelay();
+        }
+        if (text.startsWith(VOLUME)) {
+            return new WaitReason.Volume(text.substring(VOLUME.length()));
+        }
+        if (UNSCHEDULABLE.matcher(text).matches()) {
+            return new WaitReason.Unschedulable(text);
+        }
+        if (NETWORK.matcher(text).matches()) {
+            return new WaitReason.Network(text);
+        }
+        Matcher dependency = DEPENDENCY.matcher(text);
+        if (dependency.matches()) {
+            Condition condition = Condition.valueOf(dependency.group(2).toUpperCase(Locale.ROOT));
+            return new WaitReason.Dependency(dependency.group(1), condition);
+        }
+        Matcher storage = STORAGE.matcher(text);
+        if (storage.matches()) {
+            return new WaitReason.Storage(storage.group(1), storage.group(2));
+        }
+        Matcher owner = NAMESPACE_OWNER.matcher(text);
+        if (owner.matches()) {
+            return new WaitReason.NamespaceOwner(owner.group(1));
+        }
+        Matcher holder = LEASE_HOLDER.matcher(text);
+        if (holder.matches()) {
+            return new WaitReason.LeaseHolder(holder.group(1), holder.group(2), holder.group(3) != null);
+        }
+        return new WaitReason.Untyped(text);
+    }
+
+    static TaskError error(String text) {
+        if (text.startsWith(VOLUME)) {
+            return new TaskError.MissingVolume(text.substring(VOLUME.length()));
+        }
+        if (text.startsWith(CANNOT_STOP)) {
+            return new TaskError.CannotStop(text.substring(CANNOT_STOP.length()));
+        }
+        Matcher unhealthy = UNHEALTHY.matcher(text);
+        if (unhealthy.matches()) {
+            return new TaskError.Unhealthy(unhealthy.group(1));
+        }
+        Matcher exit = EXIT.matcher(text);
+        if (!exit.matches()) {
+            return new TaskError.Other(text);
+        }
+        int code = Integer.parseInt(exit.group(1));
+        return exit.group(2) == null
+                ? new TaskError.Exited(code, exit.group(3))
+                : new TaskError.StoppedUnhealthy(code, exit.group(3));
+    }
+
+    static TaskActivity.Kind activityKind(String text) {
+        return switch (text) {
+            case "starting" -> TaskActivity.Kind.PROCESS_STARTED;
+            case "", "new", "created", "assigned", "accepted", "preparing", "prepared", "ready", "started" ->
+                TaskActivity.Kind.ROUTINE;
+            default -> TaskActivity.Kind.WAITING;
+        };
+    }
+
+    static TaskWarning.Kind warningKind(String text) {
+        return text.startsWith("a task was started by an earlier version, and its Docker socket")
+                ? TaskWarning.Kind.OUTDATED_SOCKET
+                : TaskWarning.Kind.OTHER;
+    }
+
+    static String withoutProbeOutput(String text) {
+        int index = text.indexOf(STOPPED_UNHEALTHY);
+        return index < 0 ? text : text.substring(0, index) + "unhealthy";
+    }
+
+    private static Pattern pattern(String regex) {
+        return Pattern.compile(regex, Pattern.DOTALL);
+    }
+}
