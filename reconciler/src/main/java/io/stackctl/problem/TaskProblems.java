@@ -12,10 +12,12 @@ import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -34,83 +36,97 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             Comparator.comparing(TaskProblems::fillsSlot).thenComparing(Task::born);
 
     static void find(ClusterState state, Instant now, Problems found) {
-        for (var service : state.services()) {
-            // A quarantined service may have lost its spec.
-            var spec = state.specs().get(service.spec());
-            if (spec.isEmpty()
-                    || service.removing()
-                    || service.stopped()
-                    || service.preDeploy()
-                    || RunOnce.source(spec.get()).isPresent()) {
+        for (Service service : state.services()) {
+            if (!isMonitored(state, service)) {
                 continue;
             }
-            var problems = new TaskProblems(
-                    state, now, service, state.tasks().of(service.id()).values().toList());
-            if (spec.get().schedule().isPresent()) {
-                problems.findFailedRun(found);
+            List<Task> tasks = state.tasks().of(service.id()).values().toList();
+            TaskProblems problems = new TaskProblems(state, now, service, tasks);
+            if (state.spec(service).schedule().isPresent()) {
+                problems.reportFailedRun(found);
             } else {
-                problems.findCrashLoop(found);
+                problems.reportCrashLoop(found);
             }
         }
     }
 
-    private void findFailedRun(Problems found) {
-        var last = newest(TaskProblems::exited);
+    private static boolean isMonitored(ClusterState state, Service service) {
+        if (service.removing() || service.stopped() || service.preDeploy()) {
+            return false;
+        }
+        // A quarantined service may have lost its spec.
+        Optional<ServiceSpec> spec = state.specs().get(service.spec());
+        return spec.isPresent() && RunOnce.source(spec.get()).isEmpty();
+    }
+
+    private void reportFailedRun(Problems found) {
+        Optional<Task> last = newest(TaskProblems::exited);
         if (last.isPresent() && last.get().phase() == Phase.COMPLETE) {
             return;
         }
         // The history may have dropped the failed run, but only a successful run ends the problem.
-        found.addUnresolved(JOB_FAILED, service.id().value());
-        last.filter(failed -> failed.attempts().consecutive() + 1 >= ProblemLimits.CRASH_LOOP_RESTARTS
-                        || newest(task -> task.slot().equals(failed.slot()) && fillsSlot(task))
-                                .isEmpty())
-                .ifPresent(failed -> add(
-                        found,
-                        JOB_FAILED,
-                        "run " + failed.slot().suffix() + " failed: " + TaskFailureCause.of(failed)));
+        keepOpen(found, JOB_FAILED);
+        if (last.isEmpty()) {
+            return;
+        }
+        Task failed = last.get();
+        boolean failedRepeatedly = failed.attempts().consecutive() + 1 >= ProblemLimits.CRASH_LOOP_RESTARTS;
+        boolean retrying = tasks.stream().anyMatch(task -> task.slot().equals(failed.slot()) && fillsSlot(task));
+        if (failedRepeatedly || !retrying) {
+            add(found, JOB_FAILED, "run " + failed.slot().suffix() + " failed: " + TaskFailureCause.of(failed));
+        }
     }
 
-    private void findCrashLoop(Problems found) {
-        var slots = new TreeMap<Slot, Task>();
-        tasks.forEach(task -> slots.merge(task.slot(), task, BinaryOperator.maxBy(CURRENT)));
-        for (var task : slots.values()) {
-            if (fillsSlot(task)) {
-                int restarts = task.attempts().consecutive();
-                if (restarts >= ProblemLimits.CRASH_LOOP_RESTARTS && !hasRunFor(task, ProblemLimits.RECOVERY_PERIOD)) {
-                    var cause = newest(other -> other.slot().equals(task.slot()) && exited(other))
-                            .map(last -> ": " + TaskFailureCause.of(last));
-                    add(
-                            found,
-                            CRASH_LOOP,
-                            "task " + task.slot().suffix() + " was restarted " + restarts + " times in a row"
-                                    + cause.orElse(""));
-                    return;
-                }
-                // The crash loop is over once a fresh task has run for the recovery period, or a restarted task has run
-                // long enough to reset its backoff.
-                if (!hasRunFor(task, restarts > 0 ? Limits.RESTARTS_FORGIVEN_AFTER : ProblemLimits.RECOVERY_PERIOD)
-                        && !task.rests(now)) {
-                    found.addUnresolved(CRASH_LOOP, service.id().value());
-                }
-            } else if (wasEvicted(task)) {
-                add(
-                        found,
-                        CRASH_LOOP,
-                        "task " + task.slot().suffix()
-                                + " was stopped on its node, and its restart policy allows no replacement");
+    /** Reports only the first slot that has a problem. */
+    private void reportCrashLoop(Problems found) {
+        Map<Slot, Task> currentTasks = new TreeMap<>();
+        tasks.forEach(task -> currentTasks.merge(task.slot(), task, BinaryOperator.maxBy(CURRENT)));
+        for (Task task : currentTasks.values()) {
+            Optional<String> problem = describeProblem(task);
+            if (problem.isPresent()) {
+                add(found, CRASH_LOOP, "task " + task.slot().suffix() + " " + problem.get());
                 return;
-            } else if (task.phase().failure() && isLastAttempt(task)) {
-                if (Release.failure(service).isEmpty()) {
-                    add(
-                            found,
-                            CRASH_LOOP,
-                            "task " + task.slot().suffix() + " failed and is not restarted: "
-                                    + TaskFailureCause.of(task));
-                    return;
-                }
-                found.addUnresolved(CRASH_LOOP, service.id().value());
+            }
+            if (isStillRecovering(task) || hasFailedPermanently(task)) {
+                keepOpen(found, CRASH_LOOP);
             }
         }
+    }
+
+    private Optional<String> describeProblem(Task task) {
+        if (isCrashLooping(task)) {
+            Optional<Task> lastExit = newest(other -> other.slot().equals(task.slot()) && exited(other));
+            String cause =
+                    lastExit.map(last -> ": " + TaskFailureCause.of(last)).orElse("");
+            return Optional.of("was restarted " + task.attempts().consecutive() + " times in a row" + cause);
+        }
+        if (wasEvicted(task)) {
+            return Optional.of("was stopped on its node, and its restart policy allows no replacement");
+        }
+        // A failed rollout is reported as a problem of its own.
+        if (hasFailedPermanently(task) && Release.failure(service).isEmpty()) {
+            return Optional.of("failed and is not restarted: " + TaskFailureCause.of(task));
+        }
+        return Optional.empty();
+    }
+
+    private boolean isCrashLooping(Task task) {
+        return fillsSlot(task)
+                && task.attempts().consecutive() >= ProblemLimits.CRASH_LOOP_RESTARTS
+                && !hasRunFor(task, ProblemLimits.RECOVERY_PERIOD);
+    }
+
+    /** A fresh task has to run for the recovery period, and a restarted one long enough to reset its backoff. */
+    private boolean isStillRecovering(Task task) {
+        if (!fillsSlot(task) || task.rests(now)) {
+            return false;
+        }
+        boolean restarted = task.attempts().consecutive() > 0;
+        return !hasRunFor(task, restarted ? Limits.RESTARTS_FORGIVEN_AFTER : ProblemLimits.RECOVERY_PERIOD);
+    }
+
+    private boolean hasFailedPermanently(Task task) {
+        return task.phase().failure() && isLastAttempt(task);
     }
 
     /**
@@ -134,15 +150,18 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
                 || (service.progress() instanceof Progress.Settled && task.desired() != Desired.REMOVE);
     }
 
+    /** Keeps a problem that was reported earlier from being resolved, without raising a new one. */
+    private void keepOpen(Problems found, String kind) {
+        found.addUnresolved(kind, service.id().value());
+    }
+
     private void add(Problems found, String kind, String message) {
         found.add(kind, service.id().value(), 0, service.name(), OwningStack.of(state, service), message);
     }
 
     private boolean hasRunFor(Task task, Duration time) {
-        return task.status()
-                .runningSince()
-                .filter(since -> !now.isBefore(since.plus(time)))
-                .isPresent();
+        Optional<Instant> since = task.status().runningSince();
+        return since.isPresent() && !now.isBefore(since.get().plus(time));
     }
 
     private Optional<Task> newest(Predicate<Task> filter) {

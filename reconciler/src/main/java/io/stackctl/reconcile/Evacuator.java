@@ -59,7 +59,8 @@ final class Evacuator implements Stage {
     /** Ends tasks that no agent will ever report on again. */
     private static void orphanIfLost(Draft draft, Service service, Task task, NodeId id) {
         var node = draft.state().nodes().get(id);
-        if (Leases.holdsLeaseOnLostNode(draft, service, task)) {
+        if (Leases.holdsLeaseOnLostNode(draft, task)) {
+            Leases.wakeAtExpiry(draft, service, task);
             return;
         }
         if (node.isEmpty()) {

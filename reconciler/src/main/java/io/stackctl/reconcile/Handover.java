@@ -46,8 +46,10 @@ final class Handover {
         if (next.node().isEmpty()) {
             return Addresses.mustWaitFor(draft, next, old);
         }
-        return draft.isLost(old.node())
-                ? !Leases.holdsLeaseOnLostNode(draft, service, old)
-                : next.phase().compareTo(Phase.READY) >= 0;
+        if (Leases.holdsLeaseOnLostNode(draft, old)) {
+            Leases.wakeAtExpiry(draft, service, old);
+            return false;
+        }
+        return draft.isLost(old.node()) || next.phase().compareTo(Phase.READY) >= 0;
     }
 }

@@ -1,10 +1,13 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.Lease;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -14,55 +17,57 @@ import java.util.Optional;
 final class Leases {
     private Leases() {}
 
-    /**
-     * Whether the task is on a lost node and its lease has not expired. If so, the service is examined in every tick
-     * until the lease expires.
-     */
-    static boolean holdsLeaseOnLostNode(Draft draft, Service service, Task task) {
-        var lease = draft.spec(task).pace().lease();
-        if (lease.isEmpty() || !mayRun(task) || !draft.isLost(task.node())) {
-            return false;
-        }
-        if (outlivesLease(draft, task)) {
-            return true;
-        }
-        var expiry =
-                draft.lastContact(task.node().orElseThrow()).plus(lease.get().replacedAfter());
-        if (!draft.now().isBefore(expiry)) {
-            return false;
-        }
-        draft.wakeAt(service, expiry);
-        draft.keepAwake(service);
-        return true;
-    }
-
     /** Returns the slot's older leased task that must end before the given task starts, if any. */
-    static Optional<Task> blockingTask(Draft draft, Service service, Place place, Task task) {
-        for (var other : place.tasks()) {
+    static Optional<Task> blockingTask(Draft draft, Place place, Task task) {
+        for (Task other : place.tasks()) {
             boolean older = other.born().compareTo(task.born()) < 0;
-            boolean leased = draft.spec(other).pace().lease().isPresent();
-            if (older
-                    && leased
-                    && mayRun(other)
-                    && (!draft.isLost(other.node()) || holdsLeaseOnLostNode(draft, service, other))) {
+            if (older && holdsLease(draft, other)) {
                 return Optional.of(other);
             }
         }
         return Optional.empty();
     }
 
-    static WaitReason waitReason(Draft draft, Task holder) { return new WaitReason.LeaseHolder(holder.id().value(), holder.node().orElseThrow().value(), outlivesLease(draft, holder)); }
-
-    /**
-     * Whether the task may keep running after its lease expires, because its node has failed to kill the container and
-     * so cannot enforce the lease. False once the node is removed from the cluster.
-     */
-    private static boolean outlivesLease(Draft draft, Task task) {
-        return task.stopFailure().isPresent()
-                && task.node().flatMap(id -> draft.state().nodes().get(id)).isPresent();
+    static boolean holdsLeaseOnLostNode(Draft draft, Task task) {
+        return holdsLease(draft, task) && draft.isLost(task.node());
     }
 
-    private static boolean mayRun(Task task) {
-        return task.alive() && task.node().isPresent() && task.desired() != Desired.READY;
+    /** If the holder's lease will expire, examines the service at that time and in every tick until then. */
+    static void wakeAtExpiry(Draft draft, Service service, Task holder) {
+        Optional<Instant> expiry = expiry(draft, holder);
+        if (expiry.isPresent()) {
+            draft.wakeAt(service, expiry.get());
+            draft.keepAwake(service);
+        }
+    }
+
+    static WaitReason waitReason(Draft draft, Task holder) {
+        NodeId node = holder.node().orElseThrow();
+        return new WaitReason.LeaseHolder(holder.id().value(), node.value(), isUnstoppable(draft, holder));
+    }
+
+    private static boolean holdsLease(Draft draft, Task task) {
+        boolean mayRun = task.alive() && task.node().isPresent() && task.desired() != Desired.READY;
+        if (!mayRun || draft.spec(task).pace().lease().isEmpty()) {
+            return false;
+        }
+        Optional<Instant> expiry = expiry(draft, task);
+        return expiry.isEmpty() || draft.now().isBefore(expiry.get());
+    }
+
+    /** Empty if the lease does not expire, because its node keeps renewing it or cannot enforce it. */
+    private static Optional<Instant> expiry(Draft draft, Task holder) {
+        if (!draft.isLost(holder.node()) || isUnstoppable(draft, holder)) {
+            return Optional.empty();
+        }
+        Lease lease = draft.spec(holder).pace().lease().orElseThrow();
+        Instant lastContact = draft.lastContact(holder.node().orElseThrow());
+        return Optional.of(lastContact.plus(lease.replacedAfter()));
+    }
+
+    /** Whether the node has failed to kill the container. False once the node is removed from the cluster. */
+    private static boolean isUnstoppable(Draft draft, Task holder) {
+        return holder.stopFailure().isPresent()
+                && draft.state().nodes().contains(holder.node().orElseThrow());
     }
 }

@@ -4,10 +4,14 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.spec.project.SharedNamespaces;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,11 +23,10 @@ import java.util.Optional;
  */
 /** Replaces a task when the container whose namespaces it joined is stopped or replaced, whatever its restart policy. */
 final class NamespaceJoins implements Stage {
-    
 
     @Override
     public void run(Draft draft) {
-        for (var service : draft.services()) {
+        for (Service service : draft.services()) {
             if (service.removing()) {
                 continue;
             }
@@ -33,91 +36,111 @@ final class NamespaceJoins implements Stage {
             }
             // Do not replace a job's tasks, because a job must not run twice.
             if (!draft.spec(service).mode().job()) {
-                for (var place : draft.slotIndex(service).places()) {
-                    Replacement.suspend(draft, service, place, task -> hasLostOwner(draft, service, task));
+                for (Place place : draft.slotIndex(service).places()) {
+                    replaceTasksWithoutOwner(draft, service, place);
                 }
             }
         }
     }
 
-    private static boolean hasLostOwner(Draft draft, Service service, Task task) {
-        if (task.desired() == Desired.READY
-                || SharedNamespaces.of(draft.spec(task)).isEmpty()) {
-            return false;
+    private static void replaceTasksWithoutOwner(Draft draft, Service service, Place place) {
+        Replacement.suspend(draft, service, place, task -> {
+            if (!hasJoined(draft, task)) {
+                return false;
+            }
+            draft.keepAwake(service); // A change to the owner's tasks does not trigger an examination.
+            return hasLostOwner(draft, task);
+        });
+    }
+
+    private static boolean hasJoined(Draft draft, Task task) {
+        return task.desired() != Desired.READY && joinsNamespaces(draft.spec(task));
+    }
+
+    private static boolean hasLostOwner(Draft draft, Task task) {
+        if (draft.isLost(task.node())) {
+            return false; // Its restart policy decides whether it is replaced.
         }
-        draft.keepAwake(service);
-        // The tasks of a lost node are replaced, or left to finish, as their restart policy says.
-        return !draft.isLost(task.node())
-                && SharedNamespaces.owners(draft.spec(task)).stream()
-                        .anyMatch(name -> owner(draft, task, name)
-                                .filter(owner ->
-                                        startedTasks(draft, owner, task).size() == 1)
-                                .isEmpty());
+        for (String name : SharedNamespaces.owners(draft.spec(task))) {
+            Optional<Service> owner = findOwner(draft, task, name);
+            if (owner.isEmpty()
+                    || startedTasksOnSameNode(draft, owner.get(), task).size() != 1) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Why the task may not start yet; empty if it may. */
     static Optional<WaitReason> obstacle(Draft draft, Task task) {
-        return awaitedOwner(draft, task)
-                .map(WaitReason.NamespaceOwner::new);
+        return awaitedOwner(draft, task).map(WaitReason.NamespaceOwner::new);
     }
-
-    
 
     /** Whether the owner that the task waits for is still rolling out, or has become joinable since the last check. */
     static boolean ownerMayBecomeJoinable(Draft draft, Task task) {
-        return awaitedOwner(draft, task)
-                .map(name -> owner(draft, task, name)
-                        .filter(owner -> owner.progress() instanceof Progress.Rolling
-                                // Exclude owners that join namespaces too, or two that join each other would wait
-                                // forever.
-                                && SharedNamespaces.of(draft.spec(owner)).isEmpty())
-                        .isPresent())
-                .orElse(true);
+        Optional<String> awaited = awaitedOwner(draft, task);
+        if (awaited.isEmpty()) {
+            return true;
+        }
+        Optional<Service> owner = findOwner(draft, task, awaited.get());
+        // Exclude owners that join namespaces too, or two that join each other would wait forever.
+        return owner.isPresent() && isRolling(owner.get()) && !joinsNamespaces(draft.spec(owner.get()));
     }
 
     private static Optional<String> awaitedOwner(Draft draft, Task task) {
-        return SharedNamespaces.owners(draft.spec(task)).stream()
-                .filter(name -> owner(draft, task, name)
-                        .filter(owner -> isJoinable(draft, owner, task))
-                        .isEmpty())
-                .findFirst();
+        for (String name : SharedNamespaces.owners(draft.spec(task))) {
+            Optional<Service> owner = findOwner(draft, task, name);
+            if (owner.isEmpty() || !isJoinable(draft, owner.get(), task)) {
+                return Optional.of(name);
+            }
+        }
+        return Optional.empty();
     }
 
-    /**
-     * Whether the task can join the owner's task on its node. An owner's task that an update is about to replace is not
-     * joined, because the joining task would then have to restart.
-     */
     private static boolean isJoinable(Draft draft, Service owner, Task task) {
-        var started = startedTasks(draft, owner, task);
+        List<Task> started = startedTasksOnSameNode(draft, owner, task);
         if (started.size() != 1) {
             return false;
         }
-        var current = started.getFirst();
-        boolean replaced = owner.progress() instanceof Progress.Rolling
-                && draft.slotIndex(owner)
-                        .place(current.slot())
-                        .filter(place -> place.staying().size() > 1)
-                        .isPresent();
-        return current.staying() && current.phase().compareTo(Phase.STARTING) >= 0 && !replaced;
+        Task ownerTask = started.getFirst();
+        return ownerTask.staying()
+                && ownerTask.phase().compareTo(Phase.STARTING) >= 0
+                && !isAboutToBeUpdated(draft, owner, ownerTask);
     }
 
-    private static Optional<Service> owner(Draft draft, Task task, String name) {
-        return draft.volumes()
-                .service(name)
-                .flatMap(owner -> draft.state()
-                        .services()
-                        .get(owner.id())
-                        .filter(current -> SharedNamespaces.joins(draft.spec(task), draft.spec(current))));
+    /** Such a task is not joined, because the joining task would have to restart with it. */
+    private static boolean isAboutToBeUpdated(Draft draft, Service owner, Task ownerTask) {
+        if (!isRolling(owner)) {
+            return false;
+        }
+        Optional<Place> place = draft.slotIndex(owner).place(ownerTask.slot());
+        return place.isPresent() && place.get().staying().size() > 1;
     }
 
-    /** The owner's tasks on the task's node that were allowed to run, and were not told to stop. */
-    private static List<Task> startedTasks(Draft draft, Service owner, Task task) {
-        return draft.state()
-                .tasks()
-                .of(owner.id())
-                .values()
-                .filter(other -> other.alive() && other.wanted() && other.desired() != Desired.READY)
-                .filter(other -> other.node().isPresent() && other.node().equals(task.node()))
-                .toList();
+    private static Optional<Service> findOwner(Draft draft, Task task, String name) {
+        // The index of names dates from the start of the tick, so read the service again.
+        Optional<ServiceId> id = draft.volumes().service(name).map(Service::id);
+        Optional<Service> named = id.flatMap(draft.state().services()::get);
+        return named.filter(owner -> SharedNamespaces.joins(draft.spec(task), draft.spec(owner)));
+    }
+
+    /** The owner's tasks that were allowed to run, and were not told to stop. */
+    private static List<Task> startedTasksOnSameNode(Draft draft, Service owner, Task task) {
+        List<Task> started = new ArrayList<>();
+        for (Task other : draft.state().tasks().of(owner.id())) {
+            boolean sameNode = other.node().isPresent() && other.node().equals(task.node());
+            if (sameNode && other.alive() && other.wanted() && other.desired() != Desired.READY) {
+                started.add(other);
+            }
+        }
+        return started;
+    }
+
+    private static boolean joinsNamespaces(ServiceSpec spec) {
+        return !SharedNamespaces.of(spec).isEmpty();
+    }
+
+    private static boolean isRolling(Service service) {
+        return service.progress() instanceof Progress.Rolling;
     }
 }

@@ -7,13 +7,16 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskId;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -28,15 +31,18 @@ final class ProjectRollout {
      * manual update.
      */
     static Optional<Release> release(Draft draft, Service service) {
-        var spec = draft.spec(service);
+        ServiceSpec spec = draft.spec(service);
         if (!ProjectLifecycle.applies(spec)) {
             return Optional.empty();
         }
-        return Release.of(draft.state(), service)
-                .filter(release -> release.key(service.id())
-                        .flatMap(draft.state().specs()::get)
-                        .filter(deployed -> Scaling.only(deployed, spec))
-                        .isPresent());
+        return Release.of(draft.state(), service).filter(release -> hasDeployedCurrentSpec(draft, release, service));
+    }
+
+    /** A later change of only the number of replicas does not matter. */
+    private static boolean hasDeployedCurrentSpec(Draft draft, Release release, Service service) {
+        Optional<ServiceSpec> deployed =
+                release.key(service.id()).flatMap(draft.state().specs()::get);
+        return deployed.isPresent() && Scaling.only(deployed.get(), draft.spec(service));
     }
 
     /**
@@ -44,17 +50,18 @@ final class ProjectRollout {
      * previous spec.
      */
     static boolean restartsSettledSpec(Draft draft, Service service) {
-        return release(draft, service)
-                .filter(release -> release.revision().result() == StackRevision.Result.SETTLED)
-                .isPresent();
+        Optional<Release> release = release(draft, service);
+        return release.isPresent() && release.get().revision().result() == StackRevision.Result.SETTLED;
     }
 
-    /** When the deploy that this rollout belongs to times out. */
+    /** When the deploy that this rollout belongs to times out. A rollback, or a rollout begun later, has no deadline. */
     static Optional<Instant> deadline(Draft draft, Service service, Progress.Rolling rolling) {
-        return release(draft, service)
-                .flatMap(release -> release.revision().deadline())
-                .filter(deadline -> rolling.direction() == Progress.Direction.FORWARD
-                        && rolling.startedAt().isBefore(deadline));
+        if (rolling.direction() == Progress.Direction.BACK) {
+            return Optional.empty();
+        }
+        Optional<Instant> deadline =
+                release(draft, service).flatMap(release -> release.revision().deadline());
+        return deadline.filter(rolling.startedAt()::isBefore);
     }
 
     /**
@@ -62,7 +69,7 @@ final class ProjectRollout {
      */
     static boolean restartEndedTasks(Draft draft, Service service) {
         boolean restarted = false;
-        for (var place : draft.slotIndex(service).places()) {
+        for (Place place : draft.slotIndex(service).places()) {
             if (needsRestart(draft, service, place)) {
                 restarted = true;
                 restart(draft, service, place);
@@ -76,21 +83,26 @@ final class ProjectRollout {
      * update.
      */
     static boolean needsRestart(Draft draft, Service service, Place place) {
-        return service.progress() instanceof Progress.Rolling rolling
-                && place.newest().born().compareTo(rolling.born()) < 0
-                && place.endedBy(rolling.startedAt())
-                && !OutdatedTasks.isOutdated(draft, service, place.givenUp().orElse(place.newest()))
-                && SlotRolloutStates.isReplaceable(draft, place);
+        if (!(service.progress() instanceof Progress.Rolling rolling)) {
+            return false;
+        }
+        boolean createdBeforeRollout = place.newest().born().compareTo(rolling.born()) < 0;
+        if (!createdBeforeRollout || !place.endedBy(rolling.startedAt())) {
+            return false;
+        }
+        Task ended = place.givenUp().orElse(place.newest());
+        return !OutdatedTasks.isOutdated(draft, service, ended) && SlotRolloutStates.isReplaceable(draft, place);
     }
 
     private static void restart(Draft draft, Service service, Place place) {
-        var changes = new ArrayList<Change>();
+        List<Change> changes = new ArrayList<>();
         if (draft.spec(service).mode().job()) {
             // Completed tasks count toward a job's completions, so remove the tasks of the previous run.
-            place.tasks()
-                    .forEach(task -> changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.REMOVE))));
+            for (Task task : place.tasks()) {
+                changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.REMOVE)));
+            }
         }
-        var after = Optional.of(place.newest().id());
+        Optional<TaskId> after = Optional.of(place.newest().id());
         changes.add(new Change.PutTask(TaskFactory.create(draft, service, place.slot(), after)));
         draft.put(changes);
     }
@@ -108,15 +120,32 @@ final class ProjectRollout {
         if (task.desired() != Desired.READY || !task.alive() || task.attempts().total() > 0) {
             return false;
         }
-        boolean restarts = draft.spec(service).restart().condition() != Restart.Condition.NONE;
-        return place.tasks().stream()
-                .filter(older -> older.born().compareTo(task.born()) < 0 && StartOrder.mayHaveStarted(older))
-                .filter(older -> older.desired() != Desired.REMOVE && (older.alive() || !older.going()))
-                .filter(older -> draft.spec(task).keepsTasksOf(draft.spec(older)))
-                .noneMatch(older -> older.alive()
-                        || (restarts
-                                && older.phase() == Phase.ORPHANED
-                                && older.status().at().equals(task.createdAt()))
-                        || older.status().at().isAfter(task.createdAt()));
+        for (Task other : place.tasks()) {
+            if (isEarlierRun(draft, other, task) && wasInterrupted(draft.spec(service), other, task)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether {@code other} ran an equivalent spec before {@code task}, and was not deliberately taken out of service. */
+    private static boolean isEarlierRun(Draft draft, Task other, Task task) {
+        boolean older = other.born().compareTo(task.born()) < 0;
+        boolean retired = other.desired() == Desired.REMOVE || (!other.alive() && other.going());
+        return older
+                && !retired
+                && DependencyConditions.mayHaveStarted(other)
+                && draft.spec(task).keepsTasksOf(draft.spec(other));
+    }
+
+    /** Whether the earlier run had not ended when its successor was created. */
+    private static boolean wasInterrupted(ServiceSpec spec, Task earlier, Task successor) {
+        Instant lastChange = earlier.status().at();
+        if (earlier.alive() || lastChange.isAfter(successor.createdAt())) {
+            return true;
+        }
+        // A task on a lost node is orphaned and replaced in the same tick, if its restart policy allows a replacement.
+        boolean restarts = spec.restart().condition() != Restart.Condition.NONE;
+        return restarts && earlier.phase() == Phase.ORPHANED && lastChange.equals(successor.createdAt());
     }
 }

@@ -13,6 +13,7 @@ import io.stackctl.cluster.reason.RolloutCause.TaskFailed;
 import io.stackctl.cluster.reason.RolloutCause.TaskFailed.Action;
 import io.stackctl.plan.Refusal;
 import io.stackctl.plan.ServicePlans;
+import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.Mode;
@@ -71,8 +72,8 @@ final class RolloutOutcome {
             Progress.Rolling rolling,
             Rollout policy,
             SlotRolloutStates slots,
-            StartOrder.UnmetDependency unmet) {
-        var cause = new RolloutCause.DependencyFailed(unmet.describe());
+            Dependency unmet) {
+        var cause = new RolloutCause.DependencyFailed(unmet.waitReason().text());
         Optional<Release> release = RolloutMonitor.releaseToRollBack(draft, service);
         if (policy.onFailure() == Rollout.OnFailure.ROLLBACK && release.isPresent()) {
             return ReleaseTransitions.failRelease(draft, release.get(), service, cause);

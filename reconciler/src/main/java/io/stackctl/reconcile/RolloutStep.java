@@ -3,10 +3,12 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.ProjectLifecycle;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,7 +58,7 @@ final class RolloutStep {
             return;
         }
 
-        Optional<StartOrder.UnmetDependency> dependency = blockingDependency(toUpdate);
+        Optional<Dependency> dependency = blockingDependency(toUpdate);
         if (dependency.isPresent()) {
             waitOrFail(dependency.get());
             return;
@@ -106,7 +108,7 @@ final class RolloutStep {
     }
 
     /** The dependency that keeps a project's rollout from replacing or starting a task. */
-    private Optional<StartOrder.UnmetDependency> blockingDependency(List<Place> toUpdate) {
+    private Optional<Dependency> blockingDependency(List<Place> toUpdate) {
         if (order.projectOrder(service).isEmpty()) {
             return Optional.empty();
         }
@@ -119,9 +121,15 @@ final class RolloutStep {
         return place.staying().stream().anyMatch(task -> ProjectRollout.awaitsStart(draft, service, place, task));
     }
 
-    private void waitOrFail(StartOrder.UnmetDependency dependency) {
+    private void waitOrFail(Dependency dependency) {
         draft.keepAwake(service);
-        if (order.projectOrder(service).orElseThrow().cannotSucceed(service, rolling, dependency)) {
+        Optional<Instant> giveUp = order.projectOrder(service).orElseThrow().giveUpTime(service, rolling, dependency);
+        if (giveUp.isEmpty()) {
+            return;
+        }
+        if (draft.now().isBefore(giveUp.get())) {
+            draft.wakeAt(service, giveUp.get());
+        } else {
             draft.put(RolloutOutcome.dependencyFailed(draft, service, rolling, policy, slots, dependency));
         }
     }

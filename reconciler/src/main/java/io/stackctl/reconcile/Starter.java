@@ -4,6 +4,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.schedule.Place;
 import java.util.Optional;
 
@@ -50,7 +51,8 @@ final class Starter implements Stage {
     }
 
     private static void start(Draft draft, StartOrder order, Writers writers, Service service, Place place, Task task) {
-        var leaseHolder = Leases.blockingTask(draft, service, place, task);
+        var leaseHolder = Leases.blockingTask(draft, place, task);
+        leaseHolder.ifPresent(holder -> Leases.wakeAtExpiry(draft, service, holder));
         if (draft.now().isBefore(task.notBefore())) {
             draft.wakeAt(service, task.notBefore());
         } else if (leaseHolder.isPresent() && draft.isLost(leaseHolder.get().node())) {
@@ -59,7 +61,7 @@ final class Starter implements Stage {
             return; // Its agent will report when it ends.
         } else if (task.after().isPresent() ? isSlotFree(draft, place, task) : isScheduledOrOnlyTask(place, task)) {
             var obstacle = order.blockingDependency(service, place, task)
-                    .map(StartOrder.UnmetDependency::waitReason)
+                    .map(Dependency::waitReason)
                     .or(() -> writers.obstacle(task))
                     .or(() -> NamespaceJoins.obstacle(draft, task));
             if (obstacle.isPresent()) {
@@ -75,7 +77,10 @@ final class Starter implements Stage {
      * Records why the task waits; it is still scheduled and prepared meanwhile. While it has no node, the scheduling
      * reason takes precedence.
      */
-    private static void markWaiting(Draft draft, Service service, Task task, WaitReason reason) { if (task.node().isPresent()) { draft.putWaitReason(task, reason); }
+    private static void markWaiting(Draft draft, Service service, Task task, WaitReason reason) {
+        if (task.node().isPresent()) {
+            draft.putWaitReason(task, reason);
+        }
         draft.keepAwake(service);
     }
 

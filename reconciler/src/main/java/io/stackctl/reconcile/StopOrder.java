@@ -1,17 +1,16 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.project.ProjectLifecycle;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Stops a project in the reverse order of {@code depends_on}, so that a service can use its dependencies while it shuts down. */
 final class StopOrder {
@@ -54,12 +53,12 @@ final class StopOrder {
                         .services()
                         .forEach((name, key) ->
                                 release.service(key.service()).ifPresent(found -> services.put(name, found))));
-        var ownDependencies = dependencies(draft, services, service);
+        DependencyGraph graph = new DependencyGraph(draft, name -> Optional.ofNullable(services.get(name)));
+        Set<ServiceId> selfAndDependencies = graph.reachableFrom(service);
         return services.values().stream()
-                .filter(other ->
-                        other.stopped() && !other.id().equals(service.id()) && !ownDependencies.contains(other.name()))
+                .filter(other -> other.stopped() && !selfAndDependencies.contains(other.id()))
                 .filter(other -> hasRunningTask(draft, other))
-                .anyMatch(other -> dependencies(draft, services, other).contains(service.name()));
+                .anyMatch(other -> graph.reachableFrom(other).contains(service.id()));
     }
 
     private static boolean hasRunningTask(Draft draft, Service service) {
@@ -67,22 +66,7 @@ final class StopOrder {
                 .tasks()
                 .of(service.id())
                 .values()
-                .anyMatch(task -> task.alive() && StartOrder.mayHaveStarted(task) && !draft.isLost(task.node()));
-    }
-
-    /** The full names of the direct and indirect dependencies. {@code services} is keyed by the names within the stack. */
-    private static SortedSet<String> dependencies(Draft draft, Map<String, Service> services, Service service) {
-        var found = new TreeSet<String>();
-        var queue = new ArrayDeque<>(List.of(service));
-        while (!queue.isEmpty()) {
-            draft.spec(queue.remove())
-                    .dependencies()
-                    .ifPresent(declared -> declared.on().keySet().stream()
-                            .filter(services::containsKey)
-                            .map(services::get)
-                            .filter(other -> found.add(other.name()))
-                            .forEach(queue::add));
-        }
-        return found;
+                .anyMatch(task ->
+                        task.alive() && DependencyConditions.mayHaveStarted(task) && !draft.isLost(task.node()));
     }
 }

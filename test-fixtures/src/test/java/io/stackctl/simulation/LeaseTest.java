@@ -97,7 +97,7 @@ class LeaseTest {
     }
 
     @Test
-    void theTaskOfALostNodeIsReplacedWhenItsLeaseAGraceAndATenthAreOver() {
+    void aLostTaskIsReplacedAfterItsLeaseAndTheSafetyMargin() {
         var task = runs(Duration.ofSeconds(10));
         lose(task);
         assertThat(untilStartedElsewhere(task))
@@ -105,7 +105,7 @@ class LeaseTest {
     }
 
     @Test
-    void meanwhileItReportsWhatItWaitsFor() {
+    void theReplacementReportsTheLeaseHolder() {
         var task = runs(Duration.ofSeconds(10));
         lose(task);
         world.runUntil(world.now.plusSeconds(15));
@@ -142,7 +142,7 @@ class LeaseTest {
     }
 
     @Test
-    void aNewLeaderCountsFromItsElection() {
+    void aNewLeaderMeasuresTheLeaseFromItsElection() {
         var task = runs(Duration.ofSeconds(10));
         lose(task);
         world.runUntil(world.now.plusSeconds(10));
@@ -151,7 +151,7 @@ class LeaseTest {
     }
 
     @Test
-    void aNodeThatIsBackInTimeKeepsItsTask() {
+    void aNodeThatReconnectsBeforeExpiryKeepsItsTask() {
         var task = runs(Duration.ofSeconds(30));
         var lost = lose(task);
         world.runUntil(world.now.plusSeconds(10));
@@ -162,7 +162,7 @@ class LeaseTest {
     }
 
     @Test
-    void aNodeThatIsBackWithTheTaskEndedFreesItsSlotAtOnce() {
+    void aReportThatTheTaskEndedReleasesTheLease() {
         var task = runs(Duration.ofSeconds(10));
         var lost = lose(task);
         world.runUntil(world.now.plusSeconds(15));
@@ -172,7 +172,7 @@ class LeaseTest {
     }
 
     @Test
-    void theTaskOfARemovedNodeKeepsItsSlotAsLong() {
+    void removingANodeDoesNotShortenTheLease() {
         var task = runs(Duration.ofSeconds(10));
         var lost = agentOf(task);
         lost.leave();

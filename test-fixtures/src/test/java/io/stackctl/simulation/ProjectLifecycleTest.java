@@ -98,7 +98,7 @@ class ProjectLifecycleTest {
     }
 
     @Test
-    void aJobRunsAgainToo() {
+    void anUnchangedDeployRerunsAJob() {
         up("seed good:1 JOB");
         var first = tasks("seed");
 
@@ -210,7 +210,7 @@ class ProjectLifecycleTest {
     }
 
     @Test
-    void aStackWithoutTheFlagRunsNothingAgain() {
+    void anOrdinaryStackDoesNotRerunEndedServices() {
         steps.deploy(MIGRATE.formatted("good:1"), WEB.formatted("good:1"));
         var ran = tasks("migrate");
 

@@ -2,11 +2,13 @@ package io.stackctl.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Mode;
@@ -37,14 +39,14 @@ class StartOrderTest {
     }
 
     @Test
-    void startedIsWhenTheProcessIsThereHealthyOrNot() {
+    void serviceStartedDoesNotRequireAHealthyTask() {
         deploy(service("db", "hanging:1"), service("web", "good:1").after("db", Condition.STARTED));
         assertThat(comesUp("web")).isTrue();
         assertThat(tasks("db")).extracting(Task::phase).containsExactly(Phase.STARTING);
     }
 
     @Test
-    void untilThenTheTaskIsPreparedAndReportsWhatItWaitsFor() {
+    void aWaitingTaskIsPreparedAndReportsItsDependency() {
         deploy(service("db", "missing:1"), service("web", "good:1").after("db", Condition.STARTED));
         run(Duration.ofSeconds(5));
         assertThat(tasks("web")).singleElement().satisfies(task -> {
@@ -55,14 +57,28 @@ class StartOrderTest {
     }
 
     @Test
-    void healthyIsWhenItIsInTheLoadBalancers() {
+    void aWaitReasonThatAnEarlierFormatStoredAsTextIsNotRewritten() {
+        deploy(service("db", "missing:1"), service("web", "good:1").after("db", Condition.STARTED));
+        run(Duration.ofSeconds(5));
+        Task typed = tasks("web").getFirst();
+        assertThat(typed.storedWaitReason()).contains(new WaitReason.Dependency("db", Condition.STARTED));
+        Task untyped = typed.waitingFor(typed.waiting());
+
+        world.leader.request(new Change.PutTask(untyped));
+        run(Duration.ofSeconds(5));
+
+        assertThat(tasks("web")).containsExactly(untyped);
+    }
+
+    @Test
+    void serviceHealthyRequiresATaskInTheLoadBalancers() {
         deploy(service("db", "good:1"), service("web", "good:1").after("db", Condition.HEALTHY));
         assertThat(comesUp("web")).isTrue();
         assertThat(tasks("db")).extracting(Task::serving).hasOnlyElementsOfType(Serving.In.class);
     }
 
     @Test
-    void whatNeverGetsHealthyHoldsTheOtherBackAndBothRolloutsEndWithAReason() {
+    void aDependencyThatStaysUnhealthyPausesBothRollouts() {
         deploy(service("db", "hanging:1"), service("web", "good:1").after("db", Condition.HEALTHY));
         assertThat(comesUp("web")).isFalse();
         assertThat(progress("db")).isInstanceOf(Progress.Paused.class);
@@ -73,7 +89,7 @@ class StartOrderTest {
     }
 
     @Test
-    void completedIsWhenEachSlotOfAJobHasEndedWell() {
+    void serviceCompletedRequiresEverySlotToSucceed() {
         deploy(
                 service("job", "batch:1").mode(new Mode.ReplicatedJob(2, 5)),
                 service("web", "good:1").after("job", Condition.COMPLETED));
@@ -82,13 +98,13 @@ class StartOrderTest {
     }
 
     @Test
-    void aJobThatFailsHoldsTheOtherBack() {
+    void aFailedJobBlocksItsDependent() {
         deploy(service("job", "broken:1").mode(JOB), service("web", "good:1").after("job", Condition.COMPLETED));
         assertThat(comesUp("web")).isFalse();
     }
 
     @Test
-    void aServiceThatEndedWellIsTakenForHealthyAndForStarted() {
+    void aCompletedServiceCountsAsStartedAndHealthy() {
         deploy(
                 service("setup", "ending:1").restart(never()),
                 service("one", "good:1").after("setup", Condition.STARTED),
@@ -99,7 +115,7 @@ class StartOrderTest {
     }
 
     @Test
-    void thatAnOlderVersionOfAJobEndedWellDoesNotCount() {
+    void theSuccessOfAnOlderJobVersionDoesNotCount() {
         deploy(service("job", "batch:1").mode(JOB));
         run(LONG);
         assertThat(tasks("job")).extracting(Task::phase).containsExactly(Phase.COMPLETE);
@@ -111,7 +127,7 @@ class StartOrderTest {
     }
 
     @Test
-    void theTimeToComeUpBeginsWhenNothingHoldsItAnyMore() {
+    void theProgressDeadlineStartsWhenDependenciesAreMet() {
         deploy(
                 service("job", "batch:1").mode(new Mode.ReplicatedJob(1, 20)),
                 service("web", "good:1").after("job", Condition.COMPLETED));
@@ -123,7 +139,7 @@ class StartOrderTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsNotThereHasNoReplicasOrNoNodeIsNotWaitedFor(Condition condition) {
+    void aDependencyThatIsMissingOrHasNoSlotsIsIgnored(Condition condition) {
         deploy(
                 service("idle", "good:1").replicas(0),
                 service("nowhere", "good:1")
@@ -137,7 +153,7 @@ class StartOrderTest {
     }
 
     @Test
-    void whatIsRemovedMeanwhileIsWaitedForNoLonger() {
+    void removingADependencyUnblocksItsDependent() {
         deploy(service("db", "hanging:1"), service("web", "good:1").after("db", Condition.HEALTHY));
         run(Duration.ofSeconds(10));
         assertThat(runs("web")).isFalse();
@@ -159,7 +175,7 @@ class StartOrderTest {
     }
 
     @Test
-    void whatOnlyLeadsToACycleWaitsForIt() {
+    void aServiceOutsideACycleWaitsForItsDependencyInTheCycle() {
         deploy(
                 service("a", "good:1").after("b", Condition.HEALTHY),
                 service("b", "good:1").after("a", Condition.HEALTHY),
@@ -169,7 +185,7 @@ class StartOrderTest {
     }
 
     @Test
-    void aChainComesUpFromItsEnd() {
+    void aChainStartsInDependencyOrder() {
         deploy(
                 service("web", "good:1").after("app", Condition.HEALTHY),
                 service("app", "good:1").after("db", Condition.STARTED),

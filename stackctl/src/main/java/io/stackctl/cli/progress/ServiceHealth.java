@@ -260,7 +260,8 @@ public record ServiceHealth(
             return task.alive()
                     && task.staying()
                     && task.node().isEmpty()
-                    && task.waiting().isPresent() && !task.waitsFor(WaitReason.RestartDelay.class);
+                    && task.waiting().isPresent()
+                    && !task.waitsFor(WaitReason.RestartDelay.class);
         }
 
         private Optional<ServiceHealth> stopProblem(Level level) {

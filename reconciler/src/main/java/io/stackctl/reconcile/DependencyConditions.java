@@ -1,0 +1,162 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.reconcile.DependencyGraph.Dependency;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.spec.project.ProjectLifecycle;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Decides whether a service meets a {@code depends_on} condition. A service with a cron schedule always does. */
+final class DependencyConditions {
+    private DependencyConditions() {}
+
+    /** One task of any spec is enough to be started or healthy. A project's service is judged as in a project. */
+    static boolean isMetInStack(Draft draft, Dependency dependency) {
+        Service service = dependency.service();
+        if (draft.spec(service).schedule().isPresent()) {
+            return true;
+        }
+        if (ProjectLifecycle.applies(draft.spec(service))) {
+            return isMetInProject(draft, dependency);
+        }
+        List<Place> places =
+                draft.slotIndex(service).places().stream().filter(Place::inUse).toList();
+        if (places.isEmpty()) {
+            // Its tasks may be missing only because this tick has reached its change limit.
+            return !draft.reachedChangeLimit() && RolloutOutcome.expectedSlots(draft, service) == 0;
+        }
+        return switch (dependency.condition()) {
+            case STARTED -> anyTask(places, DependencyConditions::hasStarted);
+            case HEALTHY -> anyTask(places, task -> isInLoadBalancers(task) || hasSucceeded(task));
+            case COMPLETED ->
+                places.size() >= RolloutOutcome.expectedSlots(draft, service)
+                        && places.stream().allMatch(place -> hasSucceededWithCurrentSpec(draft, service, place));
+        };
+    }
+
+    private static boolean anyTask(List<Place> places, Predicate<Task> matches) {
+        return places.stream().anyMatch(place -> place.tasks().stream().anyMatch(matches));
+    }
+
+    /** The success of an older migration says nothing about the one that was deployed with the waiting service. */
+    private static boolean hasSucceededWithCurrentSpec(Draft draft, Service service, Place place) {
+        return place.tasks().stream()
+                .anyMatch(task -> hasSucceeded(task) && !OutdatedTasks.isOutdated(draft, service, task));
+    }
+
+    /**
+     * Only tasks of the current spec count. During an update, and for {@code COMPLETED}, every slot must meet the
+     * condition; otherwise one slot is enough.
+     */
+    static boolean isMetInProject(Draft draft, Dependency dependency) {
+        Service service = dependency.service();
+        if (draft.spec(service).schedule().isPresent()) {
+            return true;
+        }
+        Slots slots = slots(draft, service);
+        List<Place> places = slots.kept().stream()
+                .filter(place -> !isBoundToUnavailableNode(draft, place))
+                .toList();
+        Predicate<Place> meetsCondition = place -> projectSlotMeets(draft, service, place, dependency.condition());
+        if (isUpdating(service) || places.isEmpty() || dependency.condition() == Condition.COMPLETED) {
+            return slots.missing().isEmpty() && places.stream().allMatch(meetsCondition);
+        }
+        return places.stream().anyMatch(meetsCondition);
+    }
+
+    private static boolean isBoundToUnavailableNode(Draft draft, Place place) {
+        return place.slot() instanceof Slot.OnNode(NodeId node)
+                && (!SlotRolloutStates.isReplaceable(draft, place) || draft.outOfSync(node));
+    }
+
+    /** A paused update counts, except for a canary that waits to be promoted. */
+    private static boolean isUpdating(Service service) {
+        return switch (service.progress()) {
+            case Progress.Rolling _ -> true;
+            case Progress.Paused paused -> !paused.asked() || service.canary().isEmpty();
+            case Progress.Settled _, Progress.RolledBack _ -> false;
+        };
+    }
+
+    private static boolean projectSlotMeets(Draft draft, Service service, Place place, Condition condition) {
+        if (ProjectRollout.needsRestart(draft, service, place)) {
+            return false; // Its task ended before this rollout, and has to run again.
+        }
+        for (Task task : decidingTasks(draft.spec(service), place, condition)) {
+            if (!OutdatedTasks.isOutdated(draft, service, task) && projectTaskMeets(task, condition, draft.now())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static List<Task> decidingTasks(ServiceSpec spec, Place place, Condition condition) {
+        boolean alwaysRestarts = spec.restart().condition() == Restart.Condition.ANY
+                && !spec.mode().job();
+        if (alwaysRestarts && condition == Condition.COMPLETED) {
+            return place.tasks(); // A completed task is replaced at once, so the slot's history counts too.
+        }
+        return place.givenUp().map(List::of).orElseGet(place::staying);
+    }
+
+    private static boolean projectTaskMeets(Task task, Condition condition, Instant now) {
+        if (task.phase() == Phase.COMPLETE) {
+            return true;
+        }
+        return switch (condition) {
+            case STARTED -> hasStarted(task) || task.phase() == Phase.FAILED || task.rests(now);
+            case HEALTHY -> isInLoadBalancers(task);
+            case COMPLETED -> false;
+        };
+    }
+
+    /** Whether the service has all of its slots, and no live task fills any of them. */
+    static boolean hasEndedInAllSlots(Draft draft, Service service) {
+        Slots slots = slots(draft, service);
+        return slots.missing().isEmpty()
+                && slots.kept().stream()
+                        .allMatch(place -> place.staying().stream().noneMatch(Task::alive));
+    }
+
+    private static Slots slots(Draft draft, Service service) {
+        return Slots.of(
+                service,
+                draft.spec(service),
+                draft.slotIndex(service).places(),
+                draft.state().nodes());
+    }
+
+    /** Whether the task's process is known to have started. It does not have to be healthy. */
+    private static boolean hasStarted(Task task) {
+        if (task.phase() == Phase.STARTING) {
+            return task.status().activity().isProcessStarted();
+        }
+        return mayHaveStarted(task);
+    }
+
+    static boolean mayHaveStarted(Task task) {
+        return task.phase() == Phase.STARTING || task.status().runningSince().isPresent() || hasSucceeded(task);
+    }
+
+    private static boolean isInLoadBalancers(Task task) {
+        return task.alive() && task.serving() instanceof Serving.In;
+    }
+
+    /** A task that is being removed does not count: it ended because it was stopped. */
+    private static boolean hasSucceeded(Task task) {
+        return task.phase() == Phase.COMPLETE && task.desired() != Desired.REMOVE;
+    }
+}
