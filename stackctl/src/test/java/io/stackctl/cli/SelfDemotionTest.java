@@ -27,6 +27,13 @@ class SelfDemotionTest {
     }
 
     @Test
+    void aDemotionSucceedsIfTheNodeNoLongerServesTheRetry() {
+        cluster.nodeUpdateFailures.addAll(List.of(Status.UNAVAILABLE, Status.UNIMPLEMENTED));
+        assertThat(CommandRun.of(cluster, "node", "demote", "node-a"))
+                .isEqualTo(new CommandRun(0, "Manager node-a demoted in the swarm.\n", ""));
+    }
+
+    @Test
     void aRefusalProvesNothingAboutAnotherNodeOrAFirstAttempt() {
         cluster.nodeUpdateFailures.addAll(List.of(Status.UNAVAILABLE, DEMOTED, DEMOTED));
         assertThat(CommandRun.of(cluster, "node", "demote", "node-b").err()).contains("Permission denied");

@@ -8,7 +8,10 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaPackage;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -78,12 +81,37 @@ class DirectionTest {
                         "io.stackctl.node.io..",
                         "io.stackctl.node.store..",
                         "io.stackctl.node.trust..",
-                        "io.stackctl.cli.client..")
+                        "io.stackctl.cli.client..",
+                        "io.stackctl.cli.commands..",
+                        "io.stackctl.cli.framework..",
+                        "io.stackctl.cli.provision..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.google.protobuf..", "io.stackctl.wire.proto..")
-                .because("a protobuf message is converted to a record where it is received")
+                .because("only the code that makes or serves a call may use its messages")
                 .check(Modules.CLASSES);
+    }
+
+    /** picocli reflects on these classes for help and completion, which loads the types of all members and lambdas. */
+    @Test
+    void commandsHaveNoMessagesInTheirSignatures() {
+        var signatures = new ArrayList<String>();
+        for (JavaClass type : Modules.CLASSES) {
+            if (!isInspectedByPicocli(type)) {
+                continue;
+            }
+            Stream.of(type.reflect().getDeclaredMethods()).map(Method::toString).forEach(signatures::add);
+            Stream.of(type.reflect().getDeclaredFields()).map(Field::toString).forEach(signatures::add);
+        }
+        assertThat(signatures).isNotEmpty();
+        assertThat(signatures)
+                .filteredOn(signature -> signature.contains("io.stackctl.wire.proto."))
+                .isEmpty();
+    }
+
+    private static boolean isInspectedByPicocli(JavaClass type) {
+        return type.isAnnotatedWith("picocli.CommandLine$Command")
+                || type.getMembers().stream().anyMatch(member -> member.isAnnotatedWith("picocli.CommandLine$Option"));
     }
 
     @Test

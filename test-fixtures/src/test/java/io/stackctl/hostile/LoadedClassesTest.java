@@ -25,14 +25,26 @@ class LoadedClassesTest {
             })
     void commandsOnFilesLoadNothingOfTheNetwork(String command) throws IOException, InterruptedException {
         Files.writeString(directory.resolve("compose.yaml"), "services: {web: {image: nginx, ports: ['80:80']}}\n");
+        assertThat(loadedClasses(command))
+                .contains("io.stackctl.cli.Stackctl")
+                .doesNotContain("io.grpc.", "io.netty.", "com.google.protobuf.", "io.stackctl.wire.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--help", "swarm --help", "network --help"})
+    void helpLoadsNoNetworkLibrary(String command) throws IOException, InterruptedException {
+        assertThat(loadedClasses(command))
+                .contains("io.stackctl.cli.Stackctl")
+                .doesNotContain("io.grpc.", "io.netty.", "com.google.protobuf.");
+    }
+
+    private String loadedClasses(String command) throws IOException, InterruptedException {
         Path loaded = directory.resolve("loaded");
 
         CliProcess.Ended ended =
                 CliProcess.run(directory, List.of("-Xlog:class+load:file=" + loaded), command.split(" ", -1));
 
         assertThat(ended.code()).as(ended.errors()).isZero();
-        assertThat(Files.readString(loaded))
-                .contains("io.stackctl.cli.Stackctl")
-                .doesNotContain("io.grpc.", "io.netty.", "com.google.protobuf.", "io.stackctl.wire.");
+        return Files.readString(loaded);
     }
 }

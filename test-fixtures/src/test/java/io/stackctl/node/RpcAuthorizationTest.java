@@ -302,7 +302,7 @@ class RpcAuthorizationTest {
             assertThat(feed.next().getName()).isEqualTo("none");
             assertThat(certificates.list()).extracting(Trust.Client::name).containsExactly("ci", "short");
             assertThat(certificates.revoke(List.of("short", "none")))
-                    .extracting(removed -> removed.error().orElse("gone"))
+                    .extracting(removed -> removed.hasError() ? removed.getError() : "gone")
                     .containsExactly("gone", "no such client certificate: none");
             port.closeUnauthorized(manager.state());
             assertThatThrownBy(feed::next)

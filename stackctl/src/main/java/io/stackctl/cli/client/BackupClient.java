@@ -48,13 +48,14 @@ public final class BackupClient {
      * The location and credentials of a repository. {@code caCertificate} is PEM, or empty to use the host's root
      * certificates.
      */
-    public record Access(String location, String passphrase, Map<String, String> credentials, String caCertificate) {
+    public record Access(
+            String location, String passphrase, Map<String, String> credentials, Optional<String> caCertificate) {
         ResticAccess toMessage() {
             return ResticAccess.newBuilder()
                     .setLocation(location)
                     .setPassword(passphrase)
                     .addAllEnvironment(Pairs.toMessages(credentials))
-                    .setCaCertificate(caCertificate)
+                    .setCaCertificate(caCertificate.orElse(""))
                     .build();
         }
 
@@ -65,28 +66,49 @@ public final class BackupClient {
         }
     }
 
-    /** Selects snapshots. An empty field matches every snapshot. */
+    /**
+     * Selects the snapshots that match all of the criteria that are present.
+     *
+     * @param target a stack, volume or service
+     * @param id a backup's ID, or a prefix of a snapshot's ID
+     * @param at excludes later snapshots
+     * @param cluster a prefix of the ID of the cluster that took the snapshot
+     * @param node the node that took the snapshot
+     */
     public record Selector(
-            String target, String repository, String id, Optional<Instant> at, String cluster, String node) {
+            Optional<String> target,
+            Optional<String> repository,
+            Optional<String> id,
+            Optional<Instant> at,
+            Optional<String> cluster,
+            Optional<String> node) {
         /** Returns a selector that treats {@code target} as a backup ID. */
         public Selector targetAsId() {
-            return new Selector("", repository, target, at, cluster, node);
+            return new Selector(Optional.empty(), repository, target, at, cluster, node);
         }
 
         BackupSelector toMessage() {
-            var message = BackupSelector.newBuilder()
-                    .setTarget(target)
-                    .setRepository(repository)
-                    .setId(id)
-                    .setCluster(cluster)
-                    .setNode(node);
+            var message = BackupSelector.newBuilder();
+            target.ifPresent(message::setTarget);
+            repository.ifPresent(message::setRepository);
+            id.ifPresent(message::setId);
+            cluster.ifPresent(message::setCluster);
+            node.ifPresent(message::setNode);
             at.ifPresent(time -> message.setAt(BackupCodec.toMessage(time)));
             return message.build();
         }
     }
 
-    /** {@code node} and {@code asStack} may be empty. */
-    public record Restore(Selector backup, String node, String asStack, boolean detach) {}
+    /**
+     * A request to restore volumes.
+     *
+     * @param node where to put the data; if absent, the manager chooses
+     * @param asStack another stack whose volumes receive the data
+     */
+    public record Restore(Selector backup, Optional<String> node, Optional<String> asStack, boolean detach) {}
+
+    /** The ID that the snapshots of one backup share. */
+    public record BackupId(String value) {}
 
     BackupClient(Channel channel) {
         this.channel = channel;
@@ -106,7 +128,7 @@ public final class BackupClient {
                 .setMode(BackupCodec.toMessage(mode))
                 .setReplace(replace);
         defaultPolicy.ifPresent(request::setDefaultPolicy);
-        var _ = result(streamingStub().addBackupRepository(request.build()), progress)
+        var _ = awaitCommitted(streamingStub().addBackupRepository(request.build()), progress)
                 .orElseThrow(BackupClient::unconfirmedError);
     }
 
@@ -155,7 +177,7 @@ public final class BackupClient {
         try {
             return describe();
         } catch (ClusterException failure) {
-            if (failure.reason() != Reason.NO_CLUSTER) {
+            if (failure.reason() != Reason.UNSUPPORTED) {
                 throw failure;
             }
             return BackupOverview.NONE;
@@ -188,27 +210,26 @@ public final class BackupClient {
         }
     }
 
-    /** Backs up the target and the cluster state, and returns the backup's ID. */
-    public String create(String target, String repository, Progress progress)
+    /** Backs up the cluster state and the target, or everything if there is no target. */
+    public BackupId create(Optional<String> target, Optional<String> repository, Progress progress)
             throws ClusterException, InterruptedException {
-        var request = CreateBackupRequest.newBuilder()
-                .setTarget(target)
-                .setRepository(repository)
-                .setClusterState(true);
-        return result(streamingStub().createBackup(request.build()), progress)
-                .orElseThrow(BackupClient::unconfirmedError);
+        var request = CreateBackupRequest.newBuilder().setClusterState(true);
+        target.ifPresent(request::setTarget);
+        repository.ifPresent(request::setRepository);
+        return createBackup(request.build(), progress).orElseThrow(BackupClient::unconfirmedError);
     }
 
-    /** Returns the backup's ID, or empty if the stack has nothing to save. */
-    public Optional<String> createUnlessEmpty(String stack, Progress progress)
+    /** Returns empty if the stack has nothing to save. */
+    public Optional<BackupId> createUnlessEmpty(String stack, Progress progress)
             throws ClusterException, InterruptedException {
-        return result(
-                streamingStub()
-                        .createBackup(CreateBackupRequest.newBuilder()
-                                .setTarget(stack)
-                                .setIfAny(true)
-                                .build()),
-                progress);
+        return createBackup(
+                CreateBackupRequest.newBuilder().setTarget(stack).setIfAny(true).build(), progress);
+    }
+
+    /** In this call, the {@code committed} message consists of the backup's ID. */
+    private Optional<BackupId> createBackup(CreateBackupRequest request, Progress progress)
+            throws ClusterException, InterruptedException {
+        return awaitCommitted(streamingStub().createBackup(request), progress).map(BackupId::new);
     }
 
     public void verify(Selector selector, Progress progress) throws ClusterException, InterruptedException {
@@ -220,10 +241,10 @@ public final class BackupClient {
             throws ClusterException, InterruptedException {
         var request = RestoreBackupRequest.newBuilder()
                 .setBackup(restore.backup().toMessage())
-                .setNode(restore.node())
-                .setAsStack(restore.asStack())
                 .setDetach(restore.detach())
                 .setDryRun(dryRun);
+        restore.node().ifPresent(request::setNode);
+        restore.asStack().ifPresent(request::setAsStack);
         VolumeClient.streamProgress(streamingStub().restoreBackup(request.build()), progress);
     }
 
@@ -241,17 +262,14 @@ public final class BackupClient {
         VolumeClient.download(streamingStub().exportDump(selector.toMessage()), dump, progress);
     }
 
-    public void prune(String repository, Progress progress) throws ClusterException, InterruptedException {
-        VolumeClient.streamProgress(
-                streamingStub()
-                        .pruneBackups(PruneBackupsRequest.newBuilder()
-                                .setRepository(repository)
-                                .build()),
-                progress);
+    public void prune(Optional<String> repository, Progress progress) throws ClusterException, InterruptedException {
+        var request = PruneBackupsRequest.newBuilder();
+        repository.ifPresent(request::setRepository);
+        VolumeClient.streamProgress(streamingStub().pruneBackups(request.build()), progress);
     }
 
     /** Reports the call's progress, and returns the text of its {@code committed} message, which is not reported. */
-    private static Optional<String> result(BlockingClientCall<?, VolumeProgress> call, Progress progress)
+    private static Optional<String> awaitCommitted(BlockingClientCall<?, VolumeProgress> call, Progress progress)
             throws ClusterException, InterruptedException {
         var committed = new ArrayList<String>();
         VolumeClient.streamProgress(call, progress, committed::add);

@@ -17,6 +17,7 @@ import io.stackctl.wire.proto.IssueClientCertificateReply;
 import io.stackctl.wire.proto.IssueClientCertificateRequest;
 import io.stackctl.wire.proto.ListClientCertificatesRequest;
 import io.stackctl.wire.proto.RemoveContentsRequest;
+import io.stackctl.wire.proto.RemovedContentMessage;
 import io.stackctl.wire.proto.UpdateClientCertificatesRequest;
 import io.stackctl.wire.tls.PemBlock;
 import java.time.Duration;
@@ -134,23 +135,25 @@ public final class CertificateClient {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovalResult> revoke(List<String> namesOrIds) throws ClusterException, InterruptedException {
+    public List<RemovedContentMessage> revoke(List<String> namesOrIds) throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(namesOrIds)
                 .build();
-        return ResponseMessages.removals(Calls.withRetries(() -> control().revokeClientCertificates(request)));
+        return Calls.withRetries(() -> control().revokeClientCertificates(request))
+                .getResultsList();
     }
 
     /** Replaces the grant of certificates. Returns one result per name. */
-    public List<Responses.RemovalResult> update(List<String> namesOrIds, Grant grant)
+    public List<RemovedContentMessage> update(List<String> namesOrIds, Grant grant)
             throws ClusterException, InterruptedException {
         var request = UpdateClientCertificatesRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(namesOrIds)
                 .setGrant(TrustCodec.toMessage(grant))
                 .build();
-        return ResponseMessages.removals(Calls.withRetries(() -> control().updateClientCertificates(request)));
+        return Calls.withRetries(() -> control().updateClientCertificates(request))
+                .getResultsList();
     }
 
     private ControlGrpc.ControlBlockingStub control() {

@@ -18,6 +18,7 @@ import io.stackctl.cli.client.connection.SshConnection;
 import io.stackctl.cli.client.connection.TcpConnection;
 import io.stackctl.cli.client.connection.UnixConnection;
 import io.stackctl.cli.client.state.ContentKind;
+import io.stackctl.cli.client.state.DaemonStatus;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
@@ -28,6 +29,8 @@ import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusRequest;
 import io.stackctl.wire.proto.EventsGrpc;
+import io.stackctl.wire.proto.InitClusterReply;
+import io.stackctl.wire.proto.InitClusterRequest;
 import io.stackctl.wire.proto.LeaveClusterRequest;
 import io.stackctl.wire.proto.ListContentsRequest;
 import io.stackctl.wire.proto.ListNodesRequest;
@@ -36,7 +39,9 @@ import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksRequest;
 import io.stackctl.wire.proto.LockStacksRequest;
 import io.stackctl.wire.proto.RemoveContentsRequest;
+import io.stackctl.wire.proto.RemoveStacksReply;
 import io.stackctl.wire.proto.RemoveStacksRequest;
+import io.stackctl.wire.proto.RemovedContentMessage;
 import io.stackctl.wire.proto.RollbackServiceRequest;
 import io.stackctl.wire.proto.RollbackStackRequest;
 import io.stackctl.wire.proto.WatchStackRequest;
@@ -221,12 +226,12 @@ public final class ClusterClient implements AutoCloseable {
                 .removeStacks(request.setLockToken(lock.token()).build()));
     }
 
-    public Responses.RemoveStacksResult removeStacks(List<String> names, StackLock lock)
+    public RemoveStacksReply removeStacks(List<String> names, StackLock lock)
             throws ClusterException, InterruptedException {
         var request =
                 RemoveStacksRequest.newBuilder().setRequestId(newRequestId()).addAllNames(names);
-        return Calls.withRetries(() -> ResponseMessages.removeStacksResult(control(Limits.CALL_TIMEOUT)
-                .removeStacks(request.setLockToken(lock.token()).build())));
+        return Calls.withRetries(() -> control(Limits.CALL_TIMEOUT)
+                .removeStacks(request.setLockToken(lock.token()).build()));
     }
 
     public Responses.ServiceChangeResult createService(Requests.Service service)
@@ -256,11 +261,11 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovalResult> removeServices(List<String> namesOrIds)
+    public List<RemovedContentMessage> removeServices(List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request = removal(namesOrIds);
-        return ResponseMessages.removals(
-                Calls.withRetries(() -> control(Limits.CALL_TIMEOUT).removeServices(request)));
+        return Calls.withRetries(() -> control(Limits.CALL_TIMEOUT).removeServices(request))
+                .getResultsList();
     }
 
     /** Watches one service, by ID, until the feed is closed. */
@@ -378,14 +383,14 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovalResult> remove(ContentKind kind, List<String> namesOrIds)
+    public List<RemovedContentMessage> remove(ContentKind kind, List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request = removal(namesOrIds);
         var reply = Calls.withRetries(() -> switch (kind) {
             case SECRET -> control(Limits.CALL_TIMEOUT).removeSecrets(request);
             case CONFIG -> control(Limits.CALL_TIMEOUT).removeConfigs(request);
         });
-        return ResponseMessages.removals(reply);
+        return reply.getResultsList();
     }
 
     private static RemoveContentsRequest removal(List<String> namesOrIds) {
@@ -426,21 +431,15 @@ public final class ClusterClient implements AutoCloseable {
         return new VolumeClient(channel);
     }
 
-    public Responses.DaemonStatus status() throws ClusterException {
-        return Calls.once(() ->
-                ResponseMessages.status(daemon(Limits.CALL_TIMEOUT).status(DaemonStatusRequest.getDefaultInstance())));
+    public DaemonStatus status() throws ClusterException {
+        return Calls.once(
+                () -> new DaemonStatus(daemon(Limits.CALL_TIMEOUT).status(DaemonStatusRequest.getDefaultInstance())));
     }
 
-    public Responses.InitResult initCluster(Requests.InitCluster cluster)
-            throws ClusterException, InterruptedException {
-        var request = RequestMessages.initCluster(newRequestId(), cluster);
-        return Calls.withRetries(() -> {
-            var reply = daemon(Limits.NODE_START_TIMEOUT).initCluster(request);
-            return new Responses.InitResult(
-                    reply.getNodeId(),
-                    new SwarmClient.Token(reply.getWorkerToken(), reply.getAddress()),
-                    reply.getUnlockKey());
-        });
+    /** Creates a cluster on the daemon's node. This method sets the request ID. */
+    public InitClusterReply initCluster(InitClusterRequest cluster) throws ClusterException, InterruptedException {
+        var request = cluster.toBuilder().setRequestId(newRequestId()).build();
+        return Calls.withRetries(() -> daemon(Limits.NODE_START_TIMEOUT).initCluster(request));
     }
 
     /** Returns the client for stack and cluster revisions, on the same connection. */

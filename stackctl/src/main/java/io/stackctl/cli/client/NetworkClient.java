@@ -16,6 +16,7 @@ import io.stackctl.wire.proto.ListNetworksRequest;
 import io.stackctl.wire.proto.NetworkServiceMessage;
 import io.stackctl.wire.proto.NetworkSummaryMessage;
 import io.stackctl.wire.proto.RemoveContentsRequest;
+import io.stackctl.wire.proto.RemovedContentMessage;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -69,12 +70,12 @@ public final class NetworkClient {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovalResult> remove(List<String> namesOrIds) throws ClusterException, InterruptedException {
+    public List<RemovedContentMessage> remove(List<String> namesOrIds) throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(namesOrIds)
                 .build();
-        return ResponseMessages.removals(Calls.withRetries(() -> control().removeNetworks(request)));
+        return Calls.withRetries(() -> control().removeNetworks(request)).getResultsList();
     }
 
     private ControlGrpc.ControlBlockingStub control() {

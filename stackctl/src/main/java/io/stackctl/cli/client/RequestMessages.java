@@ -15,14 +15,12 @@ import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.DurationMessage;
 import io.stackctl.wire.proto.ExternalAuthorityMessage;
-import io.stackctl.wire.proto.InitClusterRequest;
 import io.stackctl.wire.proto.LogOptions;
 import io.stackctl.wire.proto.LogsRequest;
 import io.stackctl.wire.proto.NamedContentMessage;
 import io.stackctl.wire.proto.ResolveImageMessage;
 import io.stackctl.wire.proto.ServiceOptionsMessage;
 import io.stackctl.wire.proto.UpdateServiceRequest;
-import java.time.Duration;
 import java.util.List;
 
 /** Converts requests to the protobuf messages that managers accept. */
@@ -126,30 +124,6 @@ final class RequestMessages {
                 .setStack(logs.stack())
                 .addAllTargets(logs.targets())
                 .setOptions(options)
-                .build();
-    }
-
-    static InitClusterRequest initCluster(String requestId, Requests.InitCluster cluster) {
-        return InitClusterRequest.newBuilder()
-                .setRequestId(requestId)
-                .setAdvertiseAddress(cluster.advertiseAddress())
-                .setListenAddress(cluster.listenAddress())
-                .setDataPathAddress(cluster.dataPathAddress())
-                .setDataPathPort(cluster.dataPathPort())
-                .setDataPathRange(cluster.dataPathRange())
-                .setWireguardPort(cluster.wireguardPort())
-                .addAllAddressPools(cluster.addressPools())
-                .setPoolPrefix(cluster.poolPrefix())
-                .setTaskHistory(cluster.taskHistory())
-                .setAvailability(cluster.availability())
-                .setCertificateLifeSeconds(
-                        cluster.certificateLifetime().map(Duration::toSeconds).orElse(0L))
-                .setNodeDownAfterMillis(
-                        cluster.nodeDownAfter().map(Duration::toMillis).orElse(0L))
-                .setRoot(cluster.root())
-                .setRootKey(cluster.rootKey())
-                .setAutolock(cluster.autolock())
-                .addAllExternals(externals(cluster.externalCas()))
                 .build();
     }
 

@@ -3,7 +3,6 @@ package io.stackctl.cli.client;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.Trust;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import java.time.Duration;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Parameter objects for the manager requests that have many fields. */
+/** The requests that hold domain values, which {@link RequestMessages} encodes. */
 public final class Requests {
     private Requests() {}
 
@@ -197,29 +196,4 @@ public final class Requests {
             Optional<Instant> since,
             Optional<Instant> until,
             Optional<Long> tail) {}
-
-    /** A request to create a cluster on this node. Empty strings and lists select the daemon's defaults. */
-    public record InitCluster(
-            String advertiseAddress,
-            String listenAddress,
-            List<String> addressPools,
-            int poolPrefix,
-            int taskHistory,
-            String availability,
-            Optional<Duration> certificateLifetime,
-            Optional<Duration> nodeDownAfter,
-            String root,
-            String rootKey,
-            boolean autolock,
-            List<Trust.External> externalCas,
-            String dataPathAddress,
-            int dataPathPort,
-            String dataPathRange,
-            int wireguardPort) {
-        /** Omits the secret key. */
-        @Override
-        public String toString() {
-            return "InitCluster[" + advertiseAddress + "]";
-        }
-    }
 }

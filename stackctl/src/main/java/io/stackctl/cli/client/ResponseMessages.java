@@ -18,9 +18,7 @@ import io.stackctl.wire.Pairs;
 import io.stackctl.wire.QuarantineCodec;
 import io.stackctl.wire.ResponseCodec;
 import io.stackctl.wire.StackCodec;
-import io.stackctl.wire.proto.ClusterMessage;
 import io.stackctl.wire.proto.ContentSummaryMessage;
-import io.stackctl.wire.proto.DaemonStatusReply;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.ListContentsReply;
 import io.stackctl.wire.proto.ListServicesReply;
@@ -30,13 +28,10 @@ import io.stackctl.wire.proto.LogLine;
 import io.stackctl.wire.proto.NodeMessage;
 import io.stackctl.wire.proto.PlanMessage;
 import io.stackctl.wire.proto.PlanStepMessage;
-import io.stackctl.wire.proto.RemoveContentsReply;
-import io.stackctl.wire.proto.RemoveStacksReply;
 import io.stackctl.wire.proto.ServiceReply;
 import io.stackctl.wire.proto.ServiceStateMessage;
 import io.stackctl.wire.proto.StackStatusMessage;
 import io.stackctl.wire.proto.TaskMessage;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -135,23 +130,6 @@ public final class ResponseMessages {
         return List.copyOf(steps);
     }
 
-    static List<Responses.RemovalResult> removals(RemoveContentsReply reply) {
-        return reply.getResultsList().stream()
-                .map(result -> new Responses.RemovalResult(
-                        result.getNameOrId(), result.hasError() ? Optional.of(result.getError()) : Optional.empty()))
-                .toList();
-    }
-
-    static Responses.RemoveStacksResult removeStacksResult(RemoveStacksReply reply) {
-        return new Responses.RemoveStacksResult(
-                new Revision(reply.getRevision()),
-                List.copyOf(reply.getNotFoundList()),
-                reply.getRemovedList().stream()
-                        .map(object ->
-                                new Responses.RemovedObject(object.getStack(), object.getKind(), object.getName()))
-                        .toList());
-    }
-
     static List<Responses.StackSummary> stacks(ListStacksReply reply) throws DecodeException {
         var stacks = new ArrayList<Responses.StackSummary>();
         for (var message : reply.getStacksList()) {
@@ -204,49 +182,5 @@ public final class ResponseMessages {
                 Nanos.instant(message.getNanos()),
                 message.getStderr(),
                 Bytes.of(message.getText().toByteArray()));
-    }
-
-    static Responses.DaemonStatus status(DaemonStatusReply reply) {
-        return new Responses.DaemonStatus(
-                reply.getVersion(),
-                reply.getCommit(),
-                reply.getReadsFormat(),
-                reply.getState().equals("active"),
-                reply.getState().equals("locked"),
-                reply.getProblem(),
-                reply.getNodeId(),
-                reply.getClusterId(),
-                reply.getManager(),
-                reply.getManagers(),
-                reply.getNodes(),
-                reply.getAddress(),
-                reply.getHostname(),
-                new Responses.Engine(reply.getEngineSocket(), reply.getEngineVersion(), reply.getEngineProblem()),
-                reply.getDataDirectory(),
-                reply.getProcessId(),
-                Nanos.instant(reply.getClusterCreatedAt()),
-                new Revision(reply.getRevision()),
-                reply.getTaskHistory(),
-                reply.getAutolock(),
-                reply.getRotatingRoot(),
-                List.copyOf(reply.getManagerAddressesList()),
-                reply.hasCluster() ? Optional.of(settings(reply.getCluster())) : Optional.empty());
-    }
-
-    private static Responses.SwarmSettings settings(ClusterMessage cluster) {
-        return new Responses.SwarmSettings(
-                List.copyOf(cluster.getAddressPoolsList()),
-                cluster.getPoolPrefix(),
-                cluster.getSnapshotEntries(),
-                cluster.getHeartbeatTicks(),
-                cluster.getElectionTicks(),
-                Duration.ofMillis(cluster.getNodeDownAfterMillis()),
-                Duration.ofSeconds(cluster.getCertificateLifeSeconds()),
-                List.copyOf(cluster.getExternalsList()),
-                cluster.getPoolSubnets(),
-                cluster.getUsedSubnets(),
-                cluster.hasVolumeFailover() ? Optional.of(cluster.getVolumeFailover()) : Optional.empty(),
-                cluster.hasLogRotation() ? Optional.of(cluster.getLogRotation()) : Optional.empty(),
-                cluster.hasImageCleanup() ? Optional.of(cluster.getImageCleanup()) : Optional.empty());
     }
 }

@@ -11,14 +11,13 @@ import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.spec.ServiceSpec;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A manager's responses, one record per request. */
+/** The responses that need decoding into domain values. Commands read all others as protobuf messages. */
 public final class Responses {
     private Responses() {}
 
@@ -60,12 +59,6 @@ public final class Responses {
             List<String> warnings,
             List<String> uncheckedServices) {}
 
-    /** The result of removing stacks. {@code notFound} lists the names that matched nothing. */
-    public record RemoveStacksResult(Revision revision, List<String> notFound, List<RemovedObject> objects) {}
-
-    /** A removed object. {@code kind} is service, network, secret or config. */
-    public record RemovedObject(String stack, String kind, String name) {}
-
     /** A stack with the number of its services. */
     public record StackSummary(Stack stack, int services) {}
 
@@ -75,18 +68,6 @@ public final class Responses {
     /** A list of tasks. {@code specs} holds every spec that a listed task runs, including older specs. */
     public record Tasks(
             List<ServiceState> services, Map<SpecKey, ServiceSpec> specs, List<Node> nodes, List<String> notFound) {}
-
-    /**
-     * The result of creating a cluster. {@code node} is its first manager, {@code workerToken} is the join token for
-     * workers, and {@code unlockKey} is empty without autolock.
-     */
-    public record InitResult(String node, SwarmClient.Token workerToken, String unlockKey) {
-        /** Omits the secret keys. */
-        @Override
-        public String toString() {
-            return "InitResult[" + node + "]";
-        }
-    }
 
     /**
      * A list of nodes. {@code leader} is empty if there is no leader; {@code unreachable} lists the managers that do not
@@ -128,75 +109,6 @@ public final class Responses {
     /** A list of secrets or configs. {@code notFound} lists the names and IDs that match none. */
     public record Contents(List<StoredContent> contents, List<String> notFound) {}
 
-    /** The result of removing one object. {@code error} is the reason if it was not removed. */
-    public record RemovalResult(String nameOrId, Optional<String> error) {}
-
     /** One line of a container's output, without its line break. */
     public record LoggedLine(String taskId, String serviceId, String nodeId, Instant at, boolean stderr, Bytes text) {}
-
-    /**
-     * The status of a daemon, whether or not it is in a cluster.
-     *
-     * @param commit the Git commit of its build; empty if unknown
-     * @param maxLogFormat the highest Raft log format that it can read; 0 from older daemons
-     * @param address the HOST:PORT at which other nodes reach this node
-     * @param managerAddresses the manager addresses that it knows
-     * @param swarm the swarm's settings; present only on a manager
-     */
-    public record DaemonStatus(
-            String version,
-            String commit,
-            int maxLogFormat,
-            boolean active,
-            boolean locked,
-            String problem,
-            String nodeId,
-            String clusterId,
-            boolean manager,
-            int managers,
-            int nodes,
-            String address,
-            String hostname,
-            Engine engine,
-            String dataDirectory,
-            long processId,
-            Instant clusterCreatedAt,
-            Revision revision,
-            int taskHistory,
-            boolean autolock,
-            boolean rotatingRoot,
-            List<String> managerAddresses,
-            Optional<SwarmSettings> swarm) {}
-
-    /**
-     * The settings of a swarm.
-     *
-     * @param poolPrefix the prefix length of subnets allocated from the pools
-     * @param snapshotEntries the number of Raft log entries after which a manager writes a snapshot
-     * @param nodeDownAfter how long a node may be unresponsive before it is marked down
-     * @param externalCas the addresses of the external CAs
-     * @param poolSubnets the number of subnets in the pools; 0 from older managers
-     * @param usedSubnets the number of those subnets that are in use
-     * @param volumeFailover whether the tasks of a lost node are restarted on another node without their volumes' data;
-     *     empty until all managers are new enough to track volume locations
-     * @param logRotation empty until all managers are new enough to support the setting; the same applies to {@code
-     *     imageCleanup}
-     */
-    public record SwarmSettings(
-            List<String> addressPools,
-            int poolPrefix,
-            int snapshotEntries,
-            int heartbeatTicks,
-            int electionTicks,
-            Duration nodeDownAfter,
-            Duration certificateLifetime,
-            List<String> externalCas,
-            long poolSubnets,
-            long usedSubnets,
-            Optional<Boolean> volumeFailover,
-            Optional<Boolean> logRotation,
-            Optional<Boolean> imageCleanup) {}
-
-    /** The status of the Docker Engine. {@code problem} is empty while the engine responds. */
-    public record Engine(String socket, String version, String problem) {}
 }

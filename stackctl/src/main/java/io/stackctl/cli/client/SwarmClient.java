@@ -227,10 +227,11 @@ public final class SwarmClient {
     }
 
     private static boolean isNotManagerError(StatusRuntimeException refused) {
-        ProblemKind kind = ProblemTrailer.kind(refused);
-        return kind == ProblemKind.PROBLEM_KIND_NOT_A_MANAGER
-                || kind == ProblemKind.PROBLEM_KIND_NO_CLUSTER
-                || kind == ProblemKind.PROBLEM_KIND_CALLER_NOT_A_MANAGER;
+        // Over TCP, a demoted node sends no trailer: it presents a worker's certificate, or no longer serves the call.
+        ClusterException.Reason reason = Calls.toClusterException(refused).reason();
+        return reason == ClusterException.Reason.NO_CLUSTER
+                || reason == ClusterException.Reason.UNSUPPORTED
+                || ProblemTrailer.kind(refused) == ProblemKind.PROBLEM_KIND_CALLER_NOT_A_MANAGER;
     }
 
     /** Whether the ID or hostname refers to the manager that this client is connected to. False if that cannot be determined. */

@@ -85,7 +85,7 @@ public final class TokenLogin {
                             .getRootCertificate(GetRootCertificateRequest.getDefaultInstance()));
         } catch (ClusterException failure) {
             // Managers of every version implement this call, so this error means that the host is not a manager.
-            throw failure.reason() == Reason.NO_CLUSTER
+            throw failure.reason() == Reason.NO_CLUSTER || failure.reason() == Reason.UNSUPPORTED
                     ? new ClusterException(
                             Reason.NO_CLUSTER, host + " is not a swarm manager; specify a manager's address")
                     : failure;

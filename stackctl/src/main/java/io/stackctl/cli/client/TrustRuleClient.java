@@ -9,6 +9,7 @@ import io.stackctl.wire.FederationCodec;
 import io.stackctl.wire.proto.AddTrustRuleRequest;
 import io.stackctl.wire.proto.ListTrustRulesRequest;
 import io.stackctl.wire.proto.RemoveContentsRequest;
+import io.stackctl.wire.proto.RemovedContentMessage;
 import io.stackctl.wire.proto.TrustRulesGrpc;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,12 +51,12 @@ public final class TrustRuleClient {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovalResult> remove(List<String> names) throws ClusterException, InterruptedException {
+    public List<RemovedContentMessage> remove(List<String> names) throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(names)
                 .build();
-        return ResponseMessages.removals(Calls.withRetries(() -> stub().removeTrustRules(request)));
+        return Calls.withRetries(() -> stub().removeTrustRules(request)).getResultsList();
     }
 
     private TrustRulesGrpc.TrustRulesBlockingStub stub() {

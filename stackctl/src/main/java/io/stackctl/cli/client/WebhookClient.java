@@ -9,6 +9,7 @@ import io.stackctl.wire.WebhookCodec;
 import io.stackctl.wire.proto.AddWebhookRequest;
 import io.stackctl.wire.proto.ListWebhooksRequest;
 import io.stackctl.wire.proto.RemoveContentsRequest;
+import io.stackctl.wire.proto.RemovedContentMessage;
 import io.stackctl.wire.proto.TestWebhookRequest;
 import io.stackctl.wire.proto.WebhooksGrpc;
 import java.util.ArrayList;
@@ -47,12 +48,12 @@ public final class WebhookClient {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovalResult> remove(List<String> names) throws ClusterException, InterruptedException {
+    public List<RemovedContentMessage> remove(List<String> names) throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(names)
                 .build();
-        return ResponseMessages.removals(Calls.withRetries(() -> stub().removeWebhooks(request)));
+        return Calls.withRetries(() -> stub().removeWebhooks(request)).getResultsList();
     }
 
     /** Fails unless the receiver accepts a test notification from the leader. */

@@ -1,6 +1,6 @@
 /**
- * The client for a manager's API, which converts its messages to records. The entry point is {@link
- * io.stackctl.cli.client.ClusterClient}; gRPC and protobuf are not visible outside this package.
+ * The client for a manager's API. The entry point is {@link io.stackctl.cli.client.ClusterClient}. It decodes the
+ * messages that contain domain values, and passes on the others as they are.
  */
 @NullMarked
 package io.stackctl.cli.client;

@@ -1,6 +1,6 @@
 package io.stackctl.cli.framework;
 
-import io.stackctl.cli.client.Responses.RemovalResult;
+import io.stackctl.wire.proto.RemovedContentMessage;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,13 +8,14 @@ import java.util.List;
 public final class RemovalOutput {
     private RemovalOutput() {}
 
-    public static void printResult(CommandContext context, List<RemovalResult> results) throws CommandException {
+    public static void printResult(CommandContext context, List<RemovedContentMessage> results)
+            throws CommandException {
         var errors = new ArrayList<String>();
         for (var result : results) {
-            if (result.error().isPresent()) {
-                errors.add(result.error().get());
+            if (result.hasError()) {
+                errors.add(result.getError());
             } else {
-                context.printLine(result.nameOrId());
+                context.printLine(result.getNameOrId());
             }
         }
         context.terminal().flush();

@@ -153,7 +153,7 @@ public record ClusterUpgrade(
         String unlockKey;
         try (var cluster = manager.shell().connect()) {
             awaitHealth(cluster, preexistingProblems);
-            unlockKey = target.isManager() && cluster.status().autolock()
+            unlockKey = target.isManager() && cluster.status().reply().getAutolock()
                     ? cluster.swarm().unlockKey(false)
                     : "";
         }

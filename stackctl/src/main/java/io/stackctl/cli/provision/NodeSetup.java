@@ -1,7 +1,6 @@
 package io.stackctl.cli.provision;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.SwarmClient;
 import io.stackctl.cli.client.connection.ClusterException;
@@ -10,6 +9,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.NamedContexts;
 import io.stackctl.cluster.Node;
+import io.stackctl.wire.proto.InitClusterRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -218,23 +218,12 @@ public record NodeSetup(
 
     private void initialize(ClusterClient daemon, Target target) throws ClusterException, InterruptedException {
         context.printNotice(target.host().name() + ": creating the cluster");
-        var _ = daemon.initCluster(new Requests.InitCluster(
-                target.address(),
-                "",
-                List.of(),
-                POOL_PREFIX,
-                TASK_HISTORY,
-                "active",
-                Optional.empty(),
-                Optional.empty(),
-                "",
-                "",
-                false,
-                List.of(),
-                "",
-                0,
-                "",
-                0));
+        var _ = daemon.initCluster(InitClusterRequest.newBuilder()
+                .setAdvertiseAddress(target.address())
+                .setPoolPrefix(POOL_PREFIX)
+                .setTaskHistory(TASK_HISTORY)
+                .setAvailability("active")
+                .build());
     }
 
     private void join(ClusterClient cluster, Target target, Node.Role role)
@@ -250,7 +239,7 @@ public record NodeSetup(
                         .warnings()
                         .forEach(warning -> context.printNotice(host.name() + ": WARNING: " + warning));
             }
-            var id = daemon.status().nodeId();
+            var id = daemon.status().reply().getNodeId();
             host.saveSshLabel(cluster, id);
             ClusterHealth.await(
                     Limits.HEALTH_TIMEOUT,

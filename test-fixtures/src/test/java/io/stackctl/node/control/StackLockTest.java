@@ -80,7 +80,7 @@ final class StackLockTest {
         assertThat(remove(UUID.randomUUID().toString()).getNotFoundList()).containsExactly("demo");
         var ann = client();
         try (var lock = lock(ann, "ann")) {
-            assertThat(ann.removeStacks(DEMO, lock).notFound()).containsExactly("demo");
+            assertThat(ann.removeStacks(DEMO, lock).getNotFoundList()).containsExactly("demo");
         }
     }
 
@@ -113,7 +113,7 @@ final class StackLockTest {
         try (var lock = lock(ann, "ann")) {
             world.changeLeader();
             Await.until("the lock", ControlPlaneFixture.LIMIT, this::isLocked);
-            assertThat(ann.removeStacks(DEMO, lock).notFound()).containsExactly("demo");
+            assertThat(ann.removeStacks(DEMO, lock).getNotFoundList()).containsExactly("demo");
         }
         Await.until("the lock is released", ControlPlaneFixture.LIMIT, () -> !isLocked());
     }

@@ -43,7 +43,7 @@ public final class Calls {
         }
     }
 
-    static ClusterException toClusterException(StatusRuntimeException failure) {
+    public static ClusterException toClusterException(StatusRuntimeException failure) {
         return GrpcErrors.of(failure.getStatus(), failure.getTrailers());
     }
 

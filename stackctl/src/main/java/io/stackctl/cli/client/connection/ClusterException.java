@@ -15,8 +15,10 @@ public final class ClusterException extends Exception {
         NO_DAEMON,
         /** The remote host is unreachable or runs no daemon. */
         UNREACHABLE,
-        /** The daemon is running, but its node is not a manager of a cluster, or it is too old for the call. */
+        /** The daemon is running, but its node is not a manager of a cluster. */
         NO_CLUSTER,
+        /** The daemon does not serve the call: it is too old or, over TCP, not a manager. */
+        UNSUPPORTED,
         NOT_FOUND,
         REFUSED,
         /** There is no leader, or the outcome is unknown. The same request may be retried. */

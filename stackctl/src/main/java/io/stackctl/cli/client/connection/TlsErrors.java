@@ -47,7 +47,7 @@ public final class TlsErrors {
                                 "this command acts on the daemon's host and is not available over TCP: run it on that host, "
                                         + "or use --host ssh://[USER@]HOST")
                         : new ClusterException(
-                                Reason.NO_CLUSTER,
+                                Reason.UNSUPPORTED,
                                 "the daemon does not support this request: its node is not currently a manager, or the daemon "
                                         + "is older than this CLI and needs an upgrade"));
     }

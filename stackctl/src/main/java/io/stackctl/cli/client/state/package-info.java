@@ -1,4 +1,4 @@
-/** The values that describe a cluster to the CLI, without any gRPC or protobuf type. */
+/** The values that describe a cluster to the CLI. */
 @NullMarked
 package io.stackctl.cli.client.state;
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
@@ -65,8 +66,9 @@ public final class AccessOptions {
     public BackupClient.Access read(
             CommandContext context, String location, PassphraseOption passphrase, boolean confirm)
             throws CommandException {
-        var certificate = caFile.isEmpty() ? "" : new String(content(caFile), StandardCharsets.UTF_8);
-        if (!caFile.isEmpty() && !certificate.contains("-----BEGIN CERTIFICATE-----")) {
+        Optional<String> certificate =
+                caFile.isEmpty() ? Optional.empty() : Optional.of(new String(content(caFile), StandardCharsets.UTF_8));
+        if (certificate.isPresent() && !certificate.get().contains("-----BEGIN CERTIFICATE-----")) {
             throw CommandException.error(caFile + " contains no certificate in PEM format");
         }
         var credentials = credentialsFile.isEmpty() ? fromEnvironmentOrPrompt(context, location) : fromFile();

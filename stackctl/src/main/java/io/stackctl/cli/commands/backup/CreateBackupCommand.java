@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.backup;
 
+import io.stackctl.cli.client.BackupClient.BackupId;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.transfer.TransferProgress;
@@ -41,12 +42,13 @@ public final class CreateBackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        String id;
+        BackupId id;
         try (var client = context.connect();
                 var progress = new TransferProgress(context, quiet, 0)) {
-            id = client.backups().create(target, repository, progress);
+            id = client.backups()
+                    .create(SelectorOptions.ifGiven(target), SelectorOptions.ifGiven(repository), progress);
         }
-        context.printLine(id);
+        context.printLine(id.value());
         return ExitCode.SUCCESS.number();
     }
 }

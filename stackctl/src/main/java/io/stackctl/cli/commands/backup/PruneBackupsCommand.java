@@ -31,7 +31,7 @@ public final class PruneBackupsCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect();
                 var progress = new TransferProgress(context, quiet, 0)) {
-            client.backups().prune(repository, progress);
+            client.backups().prune(SelectorOptions.ifGiven(repository), progress);
         }
         return ExitCode.SUCCESS.number();
     }

@@ -101,14 +101,16 @@ public final class RestoreBackupCommand implements Callable<Integer> {
 
     private void restore() throws Exception {
         var selector = selection.selector(context, target);
-        var onNode = SelectorOptions.value("--node", node);
-        var stack = SelectorOptions.value("--as", asStack);
-        if (!stack.isEmpty()) {
-            StackNames.check(stack);
+        var onNode = SelectorOptions.notBlank("--node", node);
+        var stack = SelectorOptions.notBlank("--as", asStack);
+        if (stack.isPresent()) {
+            StackNames.check(stack.get());
         }
         try (var client = context.connect()) {
-            var request = new BackupClient.Restore(
-                    selector, onNode.equals("self") ? client.nodes().self() : onNode, stack, detach);
+            if (onNode.equals(Optional.of("self"))) {
+                onNode = Optional.of(client.nodes().self());
+            }
+            var request = new BackupClient.Restore(selector, onNode, stack, detach);
             if (dryRun) {
                 client.backups().restore(request, true, new TransferSteps(context::printLine, context::printNotice));
                 return;

@@ -47,20 +47,24 @@ public final class SelectorOptions {
 
     BackupClient.Selector selector(CommandContext context, String target) throws CommandException {
         return new BackupClient.Selector(
-                target,
-                value("--repository", repository),
-                value("--id", id),
+                ifGiven(target),
+                notBlank("--repository", repository),
+                notBlank("--id", id),
                 time(at, context.clock().instant()),
-                value("--cluster", cluster),
-                value("--from", from));
+                notBlank("--cluster", cluster),
+                notBlank("--from", from));
     }
 
-    /** Returns the empty string for an option that was not given. */
-    static String value(String option, Optional<String> argument) throws CommandException {
+    /** Converts an argument that defaults to the empty string, because the fast parser cannot set an Optional. */
+    static Optional<String> ifGiven(String argument) {
+        return argument.isEmpty() ? Optional.empty() : Optional.of(argument);
+    }
+
+    static Optional<String> notBlank(String option, Optional<String> argument) throws CommandException {
         if (argument.filter(String::isBlank).isPresent()) {
             throw CommandException.error(option + " must not be empty");
         }
-        return argument.orElse("");
+        return argument;
     }
 
     /** Parses {@code --at}. A date alone means the start of that day. */

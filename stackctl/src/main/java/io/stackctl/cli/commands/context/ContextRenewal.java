@@ -29,7 +29,9 @@ public final class ContextRenewal {
         replace(before, after, lifetime);
         try (var client = context.connector().connect(context.contexts().host(before.name()))) {
             for (var removed : client.certificates().revoke(List.of(old.id()))) {
-                removed.error().ifPresent(context::printNotice);
+                if (removed.hasError()) {
+                    context.printNotice(removed.getError());
+                }
             }
         }
     }

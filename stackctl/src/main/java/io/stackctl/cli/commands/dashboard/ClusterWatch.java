@@ -160,6 +160,7 @@ final class ClusterWatch implements AutoCloseable {
         } catch (ClusterException failure) {
             if (failure.reason() != ClusterException.Reason.OTHER
                     && failure.reason() != ClusterException.Reason.NO_CLUSTER
+                    && failure.reason() != ClusterException.Reason.UNSUPPORTED
                     && failure.reason() != ClusterException.Reason.REFUSED) {
                 throw failure;
             }

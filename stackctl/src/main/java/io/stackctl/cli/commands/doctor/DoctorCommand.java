@@ -2,10 +2,10 @@ package io.stackctl.cli.commands.doctor;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.client.Responses.DaemonStatus;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.DaemonHint;
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.client.state.DaemonStatus;
 import io.stackctl.cli.client.state.NetworkState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -92,7 +92,15 @@ public final class DoctorCommand implements Callable<Integer> {
                         message,
                         "restart the managers that are down; if they are permanently lost, see stackctl cluster recover --help");
             case REFUSED -> Finding.fail("access", message, ACCESS_REMEDY);
-            case NO_DAEMON, UNREACHABLE, NO_CLUSTER, NOT_FOUND, CANNOT_BE_PLACED, LOCKED, STALE_PLAN, OTHER ->
+            case NO_DAEMON,
+                    UNREACHABLE,
+                    NO_CLUSTER,
+                    UNSUPPORTED,
+                    NOT_FOUND,
+                    CANNOT_BE_PLACED,
+                    LOCKED,
+                    STALE_PLAN,
+                    OTHER ->
                 Finding.fail("managers", message, "check the daemon's version and log, and run stackctl doctor again");
         };
     }
@@ -101,23 +109,24 @@ public final class DoctorCommand implements Callable<Integer> {
             throws CommandException, ClusterException, InterruptedException {
         var status = client.status();
         var findings = new ArrayList<Finding>();
-        var daemon = new Build(status.version(), status.commit());
+        var reply = status.reply();
+        var daemon = status.build();
         findings.add(
                 daemon.matches(Build.CURRENT)
-                        ? Finding.ok("daemon", "version " + daemon + ", process " + status.processId())
+                        ? Finding.ok("daemon", "version " + daemon + ", process " + reply.getProcessId())
                         : Finding.warn(
                                 "daemon",
                                 "version " + daemon + ", but the CLI is version " + Build.CURRENT,
                                 "restart the daemon after an upgrade"));
         findings.add(engine(status));
-        if (status.active() && !status.problem().isEmpty()) {
-            findings.add(Finding.fail("this node", status.problem(), "correct this before the findings below"));
+        if (status.active() && !reply.getProblem().isEmpty()) {
+            findings.add(Finding.fail("this node", reply.getProblem(), "correct this before the findings below"));
         }
         if (context.host() instanceof HostAddress.Unix) {
-            findings.addAll(new KernelChecks(Path.of("/proc"), Path.of("/sys")).run(status.processId()));
+            findings.addAll(new KernelChecks(Path.of("/proc"), Path.of("/sys")).run(reply.getProcessId()));
             findings.addAll(routes(client, status));
             findings.addAll(new DataDirectoryChecks(
-                            Path.of(status.dataDirectory()), context.clock().instant())
+                            Path.of(reply.getDataDirectory()), context.clock().instant())
                     .run());
         }
         findings.addAll(cluster(client, status));
@@ -125,7 +134,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private static List<Finding> routes(ClusterClient client, DaemonStatus status) throws InterruptedException {
-        if (!status.manager()) {
+        if (!status.reply().getManager()) {
             return List.of();
         }
         try {
@@ -137,33 +146,34 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private static Finding engine(DaemonStatus status) {
-        var engine = status.engine();
-        return engine.problem().isEmpty()
-                ? Finding.ok("engine", "version " + engine.version() + " at " + engine.socket())
+        var reply = status.reply();
+        return reply.getEngineProblem().isEmpty()
+                ? Finding.ok("engine", "version " + reply.getEngineVersion() + " at " + reply.getEngineSocket())
                 : Finding.fail(
                         "engine",
-                        engine.problem(),
+                        reply.getEngineProblem(),
                         "start Docker Engine, or specify its socket with stackd --docker-host");
     }
 
     private List<Finding> cluster(ClusterClient client, DaemonStatus status)
             throws CommandException, InterruptedException {
+        var reply = status.reply();
         if (status.locked()) {
             return List.of(
                     Finding.fail("cluster", "this manager is locked and starts no tasks", "stackctl swarm unlock"));
         }
-        if (!status.active() && !status.problem().isEmpty()) {
-            return List.of(Finding.warn("cluster", status.problem(), "stackctl swarm leave, then swarm join"));
+        if (!status.active() && !reply.getProblem().isEmpty()) {
+            return List.of(Finding.warn("cluster", reply.getProblem(), "stackctl swarm leave, then swarm join"));
         }
         if (!status.active()) {
             return List.of(
                     Finding.warn("cluster", "this node is not part of a swarm", "stackctl swarm init, or swarm join"));
         }
-        if (!status.manager()) {
+        if (!reply.getManager()) {
             return List.of(Finding.ok(
                     "cluster", "this node is a worker; run stackctl doctor on a manager to check the cluster"));
         }
-        if (status.swarm().isEmpty() && !status.problem().isEmpty()) {
+        if (!reply.hasCluster() && !reply.getProblem().isEmpty()) {
             // This manager reports a problem instead of the swarm's settings, so it cannot check the cluster. The
             // problem is already listed.
             return List.of();
@@ -184,9 +194,11 @@ public final class DoctorCommand implements Callable<Integer> {
             findings.addAll(PublishedPortChecks.of(nodes.nodes()));
             var networks = client.networks().list();
             findings.addAll(OverlapChecks.of(nodes.nodes(), networks));
-            status.swarm()
-                    .ifPresent(swarm -> findings.addAll(
-                            OverlapChecks.ofNodeAddressRanges(nodes.nodes(), networks, swarm.addressPools())));
+            var swarm = reply.getCluster();
+            if (reply.hasCluster()) {
+                findings.addAll(
+                        OverlapChecks.ofNodeAddressRanges(nodes.nodes(), networks, swarm.getAddressPoolsList()));
+            }
             var backups = client.backups().describeIfSupported();
             findings.addAll(BackupChecks.of(backups, context.clock().instant()));
             if (admin) {
@@ -196,15 +208,16 @@ public final class DoctorCommand implements Callable<Integer> {
                                 client, nodes, networks, !backups.repositories().isEmpty())));
             }
             findings.addAll(AddressChecks.of(networks));
-            status.swarm()
-                    .ifPresent(swarm -> findings.addAll(
-                            AddressChecks.ofPools(swarm.addressPools(), swarm.usedSubnets(), swarm.poolSubnets())));
+            if (reply.hasCluster()) {
+                findings.addAll(AddressChecks.ofPools(
+                        swarm.getAddressPoolsList(), swarm.getUsedSubnets(), swarm.getPoolSubnets()));
+            }
             findings.addAll(Ipv6Checks.of(nodes.nodes(), networks));
-            status.swarm()
-                    .ifPresent(
-                            swarm -> findings.addAll(DiskGrowthChecks.of(swarm.logRotation(), swarm.imageCleanup())));
+            if (reply.hasCluster()) {
+                findings.addAll(DiskGrowthChecks.of(status.logRotation(), status.imageCleanup()));
+            }
             var tasks = client.tasks(Optional.empty(), List.of());
-            findings.addAll(VolumeChecks.of(tasks, status.swarm().flatMap(Responses.SwarmSettings::volumeFailover)));
+            findings.addAll(VolumeChecks.of(tasks, status.volumeFailover()));
             findings.addAll(TaskChecks.of(TaskRows.warnings(
                     tasks,
                     TaskRows.filters(List.of()),
@@ -264,7 +277,7 @@ public final class DoctorCommand implements Callable<Integer> {
             return check.run();
         } catch (ClusterException failure) {
             // A manager that predates a feature does not implement its RPC, so there is nothing to check.
-            if (failure.reason() != ClusterException.Reason.NO_CLUSTER) {
+            if (failure.reason() != ClusterException.Reason.UNSUPPORTED) {
                 throw failure;
             }
             return List.of();

@@ -100,7 +100,7 @@ public final class ImportCommand implements Callable<Integer> {
         }
         try (var client = context.connect()) {
             var old = OldSwarm.read(new DockerCli(swarm, context.environment()));
-            if (old.cluster().equals(client.status().clusterId())) {
+            if (old.cluster().equals(client.status().reply().getClusterId())) {
                 throw CommandException.error(
                         swarm + " is this cluster's own Docker API socket: specify the Docker Engine's socket, such as "
                                 + "unix:///var/run/docker.sock");

@@ -16,6 +16,7 @@ import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import java.util.List;
 import java.util.SortedMap;
@@ -162,8 +163,8 @@ final class StackMigration {
 
     private void rollBack(StackLock lock) throws CommandException, ClusterException, InterruptedException {
         var removed = client.removeStacks(List.of(stack), lock);
-        if (removed.notFound().isEmpty()) {
-            var code = new RemovalWait(context, client, wait).run(List.of(stack), removed.revision());
+        if (removed.getNotFoundList().isEmpty()) {
+            var code = new RemovalWait(context, client, wait).run(List.of(stack), new Revision(removed.getRevision()));
             if (code != ExitCode.SUCCESS) {
                 throw CommandException.error(
                         "stack " + stack + " is still running in this cluster, so the old stack was not restarted");

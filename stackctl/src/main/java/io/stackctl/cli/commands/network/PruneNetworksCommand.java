@@ -15,6 +15,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -99,11 +100,13 @@ public final class PruneNetworksCommand implements Callable<Integer> {
         }
         var names = new TreeMap<String, String>();
         unused.forEach(network -> names.put(network.id(), network.name()));
-        var removed = networks.remove(List.copyOf(names.keySet())).stream()
-                .filter(result -> result.error().isEmpty())
-                .map(result -> names.getOrDefault(result.nameOrId(), result.nameOrId()))
-                .sorted()
-                .toList();
+        var removed = new ArrayList<String>();
+        for (var result : networks.remove(List.copyOf(names.keySet()))) {
+            if (!result.hasError()) {
+                removed.add(names.getOrDefault(result.getNameOrId(), result.getNameOrId()));
+            }
+        }
+        Collections.sort(removed);
         if (!removed.isEmpty()) {
             context.printLine("Deleted Networks:\n" + String.join("\n", removed) + "\n");
         }

@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.stack;
 
+import io.stackctl.cli.client.BackupClient.BackupId;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.VolumeClient;
@@ -20,7 +21,9 @@ final class DeployBackups {
     static Requests.Deploy backUp(ClusterClient client, Requests.Deploy request, VolumeClient.Progress progress)
             throws ClusterException, InterruptedException {
         try {
-            var id = client.backups().createUnlessEmpty(request.stack().name(), progress);
+            var id = client.backups()
+                    .createUnlessEmpty(request.stack().name(), progress)
+                    .map(BackupId::value);
             progress.step(id.map(backupId -> "saved backup " + backupId).orElse("nothing to back up"));
             return id.map(backupId -> request.withMessage((request.message() + " (backup " + backupId + ")").strip()))
                     .orElse(request);

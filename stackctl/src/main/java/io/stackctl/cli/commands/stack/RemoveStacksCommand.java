@@ -1,8 +1,5 @@
 package io.stackctl.cli.commands.stack;
 
-import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.Responses.RemoveStacksResult;
-import io.stackctl.cli.client.Responses.RemovedObject;
 import io.stackctl.cli.commands.volume.VolumeRemoval;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
@@ -11,10 +8,8 @@ import io.stackctl.cli.framework.Confirmation;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.StackNames;
-import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cli.wait.WaitOptions;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -35,8 +30,6 @@ import picocli.CommandLine.Parameters;
             "External objects are never removed."
         })
 public final class RemoveStacksCommand implements Callable<Integer>, ProjectCommand {
-    /** The order in which Docker prints removed objects. */
-    private static final List<String> KINDS = List.of("service", "secret", "config", "network");
 
     private final CommandContext context;
 
@@ -101,65 +94,19 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
                 }
             }
             if (!volumes) {
-                return removeAndWait(client).number();
+                return new StackRemoval(context, stacks, lockOption, wait)
+                        .run(client)
+                        .number();
             }
             var volumeRemoval = VolumeRemoval.ofStacks(context, client, stacks);
             if (!yes) {
                 volumeRemoval.confirm();
             }
-            var code = removeAndWait(client);
+            var code = new StackRemoval(context, stacks, lockOption, wait).run(client);
             if (code == ExitCode.SUCCESS) {
                 volumeRemoval.runAfterStackRemoval();
             }
             return code.number();
         }
-    }
-
-    private ExitCode removeAndWait(ClusterClient client) throws Exception {
-        RemoveStacksResult removed = remove(client);
-        for (String stack : stacks) {
-            printResult(client, removed, stack);
-        }
-        var removedStacks = stacks.stream()
-                .filter(stack -> !removed.notFound().contains(stack))
-                .distinct()
-                .toList();
-        if (wait.detach || removedStacks.isEmpty()) {
-            return ExitCode.SUCCESS;
-        }
-        return new RemovalWait(context, client, wait).run(removedStacks, removed.revision());
-    }
-
-    /** Holds the lock only until the removal is accepted, because a new deploy can run while the old stack is being removed. */
-    private RemoveStacksResult remove(ClusterClient client) throws Exception {
-        var printer = wait.printer(context, stacks.getFirst());
-        try (var lock = lockOption.acquire(
-                context,
-                client,
-                stacks,
-                "rm",
-                text -> printer.showMessage(text, context.clock().instant()))) {
-            if (!wait.detach) {
-                new OrderedStop(context, client, wait).run(stacks, lock);
-            }
-            return client.removeStacks(stacks, lock);
-        } finally {
-            printer.end();
-        }
-    }
-
-    private void printResult(ClusterClient client, RemoveStacksResult removed, String stack) throws Exception {
-        if (removed.notFound().contains(stack)) {
-            context.printNotice("Nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
-            LocalProject.expand(context, client, stack)
-                    .ifPresent(service -> context.printNotice(
-                            "To remove the project's service, run: stackctl service rm " + service));
-        }
-        removed.objects().stream()
-                .filter(object -> object.stack().equals(stack))
-                .sorted(Comparator.comparingInt((RemovedObject object) -> KINDS.indexOf(object.kind()))
-                        .thenComparing(RemovedObject::name, NaturalOrder.COMPARATOR))
-                .forEach(object -> context.printLine("Removing " + object.kind() + " " + object.name()));
-        context.terminal().flush();
     }
 }

@@ -1,11 +1,12 @@
 package io.stackctl.cli.commands.swarm;
 
-import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.SwarmClient;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cluster.Node;
+import io.stackctl.wire.TrustCodec;
+import io.stackctl.wire.proto.InitClusterRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,39 +111,44 @@ public final class InitClusterCommand implements Callable<Integer> {
         if (forceNewCluster) {
             return recover();
         }
-        var request = new Requests.InitCluster(
-                address.advertise,
-                address.listen,
-                addressPools,
-                poolPrefix,
-                taskHistory,
-                address.availability,
-                certificateLifetime,
-                nodeDownAfter,
-                ExternalAuthorityOption.readFile(caCertFile),
-                ExternalAuthorityOption.readFile(caKeyFile),
-                autolock,
-                externalCa.authorities(),
-                dataPath.address,
-                dataPathSettings.port.orElse(0),
-                dataPathSettings.range,
-                dataPathSettings.wireguardPort.orElse(0));
+        var request = InitClusterRequest.newBuilder()
+                .setAdvertiseAddress(address.advertise)
+                .setListenAddress(address.listen)
+                .addAllAddressPools(addressPools)
+                .setPoolPrefix(poolPrefix)
+                .setTaskHistory(taskHistory)
+                .setAvailability(address.availability)
+                .setCertificateLifeSeconds(
+                        certificateLifetime.map(Duration::toSeconds).orElse(0L))
+                .setNodeDownAfterMillis(nodeDownAfter.map(Duration::toMillis).orElse(0L))
+                .setRoot(ExternalAuthorityOption.readFile(caCertFile))
+                .setRootKey(ExternalAuthorityOption.readFile(caKeyFile))
+                .setAutolock(autolock)
+                .addAllExternals(externalCa.authorities().stream()
+                        .map(TrustCodec::toMessage)
+                        .toList())
+                .setDataPathAddress(dataPath.address)
+                .setDataPathPort(dataPathSettings.port.orElse(0))
+                .setDataPathRange(dataPathSettings.range)
+                .setWireguardPort(dataPathSettings.wireguardPort.orElse(0))
+                .build();
         try (var connection = daemon.connectOrStart(context)) {
             var client = connection.client();
             if (connection.started() && client.status().active()) {
-                context.printLine(
-                        "The daemon was restarted: node " + client.status().nodeId() + " is back in its swarm.");
+                context.printLine("The daemon was restarted: node "
+                        + client.status().reply().getNodeId() + " is back in its swarm.");
                 return ExitCode.SUCCESS.number();
             }
             var created = client.initCluster(request);
-            context.printLine("Swarm initialized: current node (" + created.node() + ") is now a manager.");
+            context.printLine("Swarm initialized: current node (" + created.getNodeId() + ") is now a manager.");
             context.printLine("");
-            JoinTokenCommand.printJoin(context, Node.Role.WORKER, created.workerToken());
+            JoinTokenCommand.printJoin(
+                    context, Node.Role.WORKER, new SwarmClient.Token(created.getWorkerToken(), created.getAddress()));
             context.printLine("To add a manager to this swarm, run 'stackctl swarm join-token manager' and follow the"
                     + " instructions.");
             context.printLine("");
-            if (!created.unlockKey().isEmpty()) {
-                UnlockKeyCommand.printUnlock(context, created.unlockKey());
+            if (!created.getUnlockKey().isEmpty()) {
+                UnlockKeyCommand.printUnlock(context, created.getUnlockKey());
                 context.printLine("");
                 context.printLine(
                         "A restarted manager starts no tasks until it is unlocked. If all managers reboot, the swarm "

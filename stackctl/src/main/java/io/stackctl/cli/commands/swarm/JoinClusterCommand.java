@@ -56,9 +56,9 @@ public final class JoinClusterCommand implements Callable<Integer> {
             var client = connection.client();
             if (connection.started()
                     && client.status().active()
-                    && client.status().problem().isEmpty()) {
-                context.printLine(
-                        "The daemon was restarted: node " + client.status().nodeId() + " is back in its swarm.");
+                    && client.status().reply().getProblem().isEmpty()) {
+                context.printLine("The daemon was restarted: node "
+                        + client.status().reply().getNodeId() + " is back in its swarm.");
                 return ExitCode.SUCCESS.number();
             }
             var joined = join(client);

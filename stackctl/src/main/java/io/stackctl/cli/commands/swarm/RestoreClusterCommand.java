@@ -124,7 +124,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         } catch (ClusterException failure) {
             // An older daemon ignores the repository and reports an empty backup file, so add an upgrade hint if its
             // version differs.
-            var build = new Build(status.version(), status.commit());
+            var build = status.build();
             throw build.matches(Build.CURRENT)
                     ? failure
                     : new ClusterException(

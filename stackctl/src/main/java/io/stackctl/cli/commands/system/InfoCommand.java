@@ -1,6 +1,6 @@
 package io.stackctl.cli.commands.system;
 
-import io.stackctl.cli.client.Responses.DaemonStatus;
+import io.stackctl.cli.client.state.DaemonStatus;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -57,33 +57,35 @@ public final class InfoCommand implements Callable<Integer> {
     }
 
     private String text(DaemonStatus status) throws CommandException {
+        var reply = status.reply();
         var text = new StringBuilder();
         text.append("Client:\n Version: ").append(Build.CURRENT.version()).append('\n');
-        text.append("Daemon:\n Version: ").append(status.version()).append('\n');
+        text.append("Daemon:\n Version: ").append(reply.getVersion()).append('\n');
         text.append(" Host: ").append(context.host()).append('\n');
-        text.append(" Process: ").append(status.processId()).append('\n');
-        text.append(" Name: ").append(status.hostname()).append('\n');
-        text.append(" Data Directory: ").append(status.dataDirectory()).append('\n');
-        text.append("Engine:\n Address: ").append(status.engine().socket()).append('\n');
+        text.append(" Process: ").append(reply.getProcessId()).append('\n');
+        text.append(" Name: ").append(reply.getHostname()).append('\n');
+        text.append(" Data Directory: ").append(reply.getDataDirectory()).append('\n');
+        text.append("Engine:\n Address: ").append(reply.getEngineSocket()).append('\n');
         text.append(
-                status.engine().problem().isEmpty()
-                        ? " Version: " + status.engine().version() + "\n"
-                        : " Problem: " + status.engine().problem() + "\n");
+                reply.getEngineProblem().isEmpty()
+                        ? " Version: " + reply.getEngineVersion() + "\n"
+                        : " Problem: " + reply.getEngineProblem() + "\n");
         return text.append(SwarmSection.text(status)).toString();
     }
 
     private static Value value(DaemonStatus status) {
+        var reply = status.reply();
         var engine = new LinkedHashMap<String, Value>();
-        engine.put("Address", Value.of(status.engine().socket()));
-        engine.put("Version", Value.of(status.engine().version()));
-        engine.put("Problem", Value.of(status.engine().problem()));
+        engine.put("Address", Value.of(reply.getEngineSocket()));
+        engine.put("Version", Value.of(reply.getEngineVersion()));
+        engine.put("Problem", Value.of(reply.getEngineProblem()));
         var fields = new LinkedHashMap<String, Value>();
-        fields.put("Name", Value.of(status.hostname()));
-        fields.put("ServerVersion", Value.of(status.version()));
+        fields.put("Name", Value.of(reply.getHostname()));
+        fields.put("ServerVersion", Value.of(reply.getVersion()));
         fields.put("ClientVersion", Value.of(Build.CURRENT.version()));
-        fields.put("ProcessID", Value.of(status.processId()));
-        fields.put("DataDirectory", Value.of(status.dataDirectory()));
-        fields.put("Revision", Value.of(status.revision().value()));
+        fields.put("ProcessID", Value.of(reply.getProcessId()));
+        fields.put("DataDirectory", Value.of(reply.getDataDirectory()));
+        fields.put("Revision", Value.of(reply.getRevision()));
         fields.put("Engine", new Value.Struct(engine));
         fields.put("Swarm", SwarmSection.value(status));
         return Shapes.INFO.of(new Value.Struct(fields));

@@ -146,7 +146,7 @@ public final class InspectCommand implements Callable<Integer> {
         try {
             return client.networks().list();
         } catch (ClusterException refused) {
-            if (refused.reason() == ClusterException.Reason.NO_CLUSTER) {
+            if (refused.reason() == ClusterException.Reason.UNSUPPORTED) {
                 return List.of();
             }
             throw refused;

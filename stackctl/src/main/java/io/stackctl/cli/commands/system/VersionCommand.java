@@ -1,7 +1,7 @@
 package io.stackctl.cli.commands.system;
 
-import io.stackctl.cli.client.Responses.DaemonStatus;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.DaemonStatus;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -96,9 +96,13 @@ public final class VersionCommand implements Callable<Integer> {
                 FieldFormats.newest(),
                 Runtime.version().toString(),
                 System.getProperty("os.name") + "/" + System.getProperty("os.arch"));
-        var build = status.map(daemonStatus -> new Build(daemonStatus.version(), daemonStatus.commit()))
-                .orElse(new Build("", ""));
-        var daemon = row("stackd", build, status.map(DaemonStatus::maxLogFormat).orElse(0), "", "");
+        var build = status.map(DaemonStatus::build).orElse(new Build("", ""));
+        var daemon = row(
+                "stackd",
+                build,
+                status.map(found -> found.reply().getReadsFormat()).orElse(0),
+                "",
+                "");
         if (output instanceof Output.Table) {
             return Stream.of(client, daemon)
                     .limit(status.isPresent() ? 2 : 1)

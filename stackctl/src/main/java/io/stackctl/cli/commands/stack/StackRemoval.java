@@ -1,0 +1,68 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.compose.LocalProject;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.StackNames;
+import io.stackctl.cli.output.NaturalOrder;
+import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.cluster.Revision;
+import io.stackctl.wire.proto.RemoveStacksReply;
+import io.stackctl.wire.proto.RemovedObjectMessage;
+import java.util.Comparator;
+import java.util.List;
+
+/** Removes stacks, prints the removed objects, and waits until their tasks have stopped. */
+record StackRemoval(CommandContext context, List<String> stacks, LockOption lockOption, WaitOptions waitOptions) {
+    /** The order in which Docker prints removed objects. */
+    private static final List<String> KINDS = List.of("service", "secret", "config", "network");
+
+    ExitCode run(ClusterClient client) throws Exception {
+        RemoveStacksReply removed = remove(client);
+        for (String stack : stacks) {
+            printResult(client, removed, stack);
+        }
+        var removedStacks = stacks.stream()
+                .filter(stack -> !removed.getNotFoundList().contains(stack))
+                .distinct()
+                .toList();
+        if (waitOptions.detach || removedStacks.isEmpty()) {
+            return ExitCode.SUCCESS;
+        }
+        return new RemovalWait(context, client, waitOptions).run(removedStacks, new Revision(removed.getRevision()));
+    }
+
+    /** Holds the lock only until the removal is accepted, because a new deploy can run while the old stack is being removed. */
+    private RemoveStacksReply remove(ClusterClient client) throws Exception {
+        var printer = waitOptions.printer(context, stacks.getFirst());
+        try (var lock = lockOption.acquire(
+                context,
+                client,
+                stacks,
+                "rm",
+                text -> printer.showMessage(text, context.clock().instant()))) {
+            if (!waitOptions.detach) {
+                new OrderedStop(context, client, waitOptions).run(stacks, lock);
+            }
+            return client.removeStacks(stacks, lock);
+        } finally {
+            printer.end();
+        }
+    }
+
+    private void printResult(ClusterClient client, RemoveStacksReply removed, String stack) throws Exception {
+        if (removed.getNotFoundList().contains(stack)) {
+            context.printNotice("Nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
+            LocalProject.expand(context, client, stack)
+                    .ifPresent(service -> context.printNotice(
+                            "To remove the project's service, run: stackctl service rm " + service));
+        }
+        removed.getRemovedList().stream()
+                .filter(object -> object.getStack().equals(stack))
+                .sorted(Comparator.comparingInt((RemovedObjectMessage object) -> KINDS.indexOf(object.getKind()))
+                        .thenComparing(RemovedObjectMessage::getName, NaturalOrder.COMPARATOR))
+                .forEach(object -> context.printLine("Removing " + object.getKind() + " " + object.getName()));
+        context.terminal().flush();
+    }
+}
