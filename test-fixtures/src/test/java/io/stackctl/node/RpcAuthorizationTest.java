@@ -20,10 +20,9 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.fixtures.node.MemoryStore;
-import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.leader.Peers;
+import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.InitializeCluster;
-import io.stackctl.node.image.manager.ImageDigests;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.transport.PeerChannels;
@@ -38,6 +37,7 @@ import io.stackctl.node.trust.Operator;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;
 import io.stackctl.node.volume.agent.VolumeReceiver;
+import io.stackctl.node.wiring.ControlPlane;
 import io.stackctl.spec.Subnet;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.proto.AgentsGrpc;
@@ -302,7 +302,7 @@ class RpcAuthorizationTest {
             assertThat(feed.next().getName()).isEqualTo("none");
             assertThat(certificates.list()).extracting(Trust.Client::name).containsExactly("ci", "short");
             assertThat(certificates.revoke(List.of("short", "none")))
-                    .extracting(removed -> removed.error().orElse("gone"))
+                    .extracting(removed -> removed.hasError() ? removed.getError() : "gone")
                     .containsExactly("gone", "no such client certificate: none");
             port.closeUnauthorized(manager.state());
             assertThatThrownBy(feed::next)

@@ -4,12 +4,12 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Phase;
 import io.stackctl.node.control.loop.PolicyRefusals;
+import io.stackctl.node.control.registry.ImageDigests;
+import io.stackctl.node.control.registry.UncheckedImages;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.PlanRefusals;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.manager.ImageDigests;
-import io.stackctl.node.image.manager.UncheckedImages;
 import io.stackctl.node.trust.AuditLog;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.ObjectKind;
@@ -17,6 +17,7 @@ import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.Pairs;
 import io.stackctl.wire.PlanCodec;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
@@ -92,6 +93,7 @@ final class DeployReplies {
                 .addAllWarnings(plan.warnings())
                 .addAllWarnings(unchangedTaskWarnings(state, plan))
                 .addAllUnchecked(unchecked.services())
+                .addAllUnresolvedImages(Pairs.toMessages(unchecked.errors()))
                 .build();
     }
 

@@ -8,7 +8,7 @@ import io.stackctl.cluster.Table;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.plan.ImageCatalog;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -86,6 +86,7 @@ final class ImageMaintenance implements Runnable {
 
     private void checkDisk(ClusterState state) throws IOException, StatusException, InterruptedException {
         var needed = blobs(state);
+        store.recordNeeded(needed.keySet());
         if (!store.garbage(needed.keySet()).isEmpty()) {
             // Confirm with an up-to-date state before deleting: a manager that is starting or partitioned does not know
             // every image.

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.FakeRuntime.Verb;
 import io.stackctl.node.agent.WorkerFixture;
@@ -63,7 +65,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aTaskWantedReadyHasAContainerThatIsNotStarted() {
+    void aTaskWithDesiredStateReadyIsCreatedButNotStarted() {
         bench.follow(nodeState(1).with(task("t1").desired(Desired.READY)));
 
         bench.await("t1", Phase.READY);
@@ -75,7 +77,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void whatTheEngineCannotDoIsReportedForTheTaskToItsEnd() {
+    void engineWarningsStayInTheStatusUntilTheTaskEnds() {
         bench.engine.warn("Memory limit discarded.");
         bench.follow(nodeState(1).with(task("t1")));
 
@@ -95,7 +97,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void anotherExitCodeFailsItAndIsReported() {
+    void aNonzeroExitCodeFailsTheTaskAndIsReported() {
         bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
@@ -103,6 +105,7 @@ class TaskRunnerTest {
 
         var status = bench.await("t1", Phase.FAILED);
         assertThat(status.error()).contains("task: non-zero exit (137)");
+        assertThat(status.storedError()).contains(new TaskError.Exited(137, ""));
         assertThat(status.exitCode()).contains(137);
         assertThat(bench.engine.of("t1")).as("kept for its logs").isPresent();
     }
@@ -112,6 +115,10 @@ class TaskRunnerTest {
         bench.follow(nodeState(1).with(task("t1").checked()));
         bench.await("t1", Phase.STARTING);
         Await.until("the container was started", WorkerFixture.LIMIT, () -> bench.engine.starts("t1") == 1);
+        Await.until(
+                "the start was reported",
+                WorkerFixture.LIMIT,
+                () -> bench.await("t1", Phase.STARTING).activity().equals(TaskActivity.PROCESS_STARTED));
 
         bench.engine.health("t1", Health.HEALTHY, "ok");
 
@@ -184,7 +191,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void anImageThatCannotBeHadRejectsTheTaskWithTheEnginesMessage() {
+    void anUnavailableImageRejectsTheTaskWithTheEnginesMessage() {
         bench.follow(nodeState(1).with(task("t1").image("nowhere:1")));
 
         var status = bench.await("t1", Phase.REJECTED);
@@ -218,7 +225,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void removalTakesContainerAndFilesAway() {
+    void removalDeletesTheContainerAndItsFiles() {
         bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
@@ -258,7 +265,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void whatWasMissedWhileTheEngineWasUnreachableIsFoundWhenItIsBack() {
+    void changesDuringAnEngineOutageAreDetectedAfterIt() {
         bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
@@ -300,7 +307,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aFailureThatMayPassIsMetWithAnotherTry() {
+    void aTransientFailureIsRetried() {
         bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "device busy"));
         bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "device busy"));
 
@@ -310,7 +317,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aFailureThatDoesNotPassEndsTheTaskAfterSomeTries() {
+    void aPersistentFailureEndsTheTaskAtTheRetryLimit() {
         for (int i = 0; i < 3; i++) {
             bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "disk full"));
         }
@@ -321,7 +328,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aPullThatDoesNotGetThroughEndsTheTaskAfterSomeTries() {
+    void aFailingPullEndsTheTaskAtTheRetryLimit() {
         for (int i = 0; i < 3; i++) {
             bench.engine.failNext(Verb.PULL, new RuntimeFailure(Kind.BROKEN, "dial tcp: connection refused"));
         }
@@ -344,7 +351,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aBindSourceThatIsNotThereFailsTheTaskAtItsStart() {
+    void aMissingBindSourceFailsTheTaskAtItsStart() {
         bench.missingPaths.add(Path.of("/data/absent"));
 
         bench.follow(nodeState(1)
@@ -397,7 +404,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void templatesAreFilledInWithWhatIsKnownOfTheTaskAndItsNode() {
+    void templatesAreExpandedWithTaskAndNodeFields() {
         var naming = new Naming(
                 Optional.of("{{.Node.Hostname}}-{{.Task.Slot}}"),
                 Optional.empty(),
