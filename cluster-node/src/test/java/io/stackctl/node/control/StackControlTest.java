@@ -8,6 +8,7 @@ import io.grpc.StatusRuntimeException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
@@ -304,5 +305,17 @@ final class StackControlTest {
     private static ProblemKind problem(StatusRuntimeException failure) {
         var trailers = Objects.requireNonNull(failure.getTrailers());
         return Objects.requireNonNull(trailers.get(ProblemTrailer.KEY)).getKind();
+    }
+
+    @Test
+    void onlyAnImportMarksARevisionAsImported() {
+        world.control()
+                .deploy(request("app:1")
+                        .setMessage("imported from a Docker swarm")
+                        .build());
+        assertThat(stack().current().orElseThrow().origin()).isEqualTo(new RevisionOrigin.Requested());
+
+        world.control().deploy(request("app:2").setInheritsPorts(true).build());
+        assertThat(stack().current().orElseThrow().origin()).isEqualTo(new RevisionOrigin.Imported());
     }
 }
