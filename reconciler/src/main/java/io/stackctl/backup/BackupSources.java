@@ -6,7 +6,6 @@ import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.LocalVolume.Claim;
-import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
@@ -17,6 +16,7 @@ import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.backup.BackupSettings;
 import io.stackctl.spec.backup.PolicyLabel;
+import io.stackctl.storage.SharedStorage;
 import io.stackctl.volume.VolumeNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,17 +37,20 @@ public final class BackupSources {
     }
 
     private final ClusterState state;
+    private final SharedStorage sharedStorage;
     private final Map<String, List<Mount>> mountsByVolume = new TreeMap<>();
     private final List<BackupSource> dumps = new ArrayList<>();
 
     public BackupSources(ClusterState state) {
         this.state = state;
+        this.sharedStorage = new SharedStorage(state);
         state.services().forEach(this::addService);
-        for (Node node : state.nodes()) {
-            node.description()
-                    .engine()
-                    .ifPresent(engine -> engine.sharedVolumes().forEach(mountsByVolume::remove));
-        }
+        mountsByVolume.keySet().removeIf(this::isOnlySharedStorage);
+    }
+
+    private boolean isOnlySharedStorage(String name) {
+        return sharedStorage.isShared(VolumeCopy.volume(state, name))
+                && nodesWithCopy(name).isEmpty();
     }
 
     private void addService(Service service) {
@@ -111,6 +114,7 @@ public final class BackupSources {
                 nodes.addAll(unrecordedNodes(mount.service(), recorded));
             }
         }
+        nodes.removeIf(node -> !sharedStorage.isLocalOn(recorded, node));
         return nodes;
     }
 

@@ -10,6 +10,7 @@ import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.SharedStorage;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeNames;
 import io.stackctl.volume.VolumeOperations;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
 public final class RestorePlacement {
     private final ClusterState state;
     private final VolumeUsers users;
+    private final SharedStorage sharedStorage;
     private final SortedSet<VolumeCopy> occupiedCopies = new TreeSet<>();
     private final SortedMap<NodeId, Integer> copyCountByNode = new TreeMap<>();
 
@@ -39,6 +41,7 @@ public final class RestorePlacement {
      */
     RestorePlacement(ClusterState state, List<PlannedRestore> restoresToPlace) {
         this.state = state;
+        this.sharedStorage = new SharedStorage(state);
         this.users = VolumeUsers.of(state);
         state.volumes().forEach(volume -> volume.nodes().forEach(node -> recordCopy(volume.name(), node)));
         PlannedRestore.all(state).stream()
@@ -150,11 +153,12 @@ public final class RestorePlacement {
                                 && VolumeNames.of(user.spec(), volume).containsAll(List.of(name, other))));
     }
 
-    /** Returns a volume of the group for which the node already has, or will get, a copy. */
+    /** Returns a volume of the group for which the node already has, or will get, a copy, or has shared storage. */
     Optional<String> conflictingVolume(List<PlannedRestore> group, NodeId node) {
         return group.stream()
                 .map(PlannedRestore::volume)
-                .filter(name -> occupiedCopies.contains(new VolumeCopy(name, node)))
+                .filter(name -> occupiedCopies.contains(new VolumeCopy(name, node))
+                        || sharedStorage.nodesReporting(name).contains(node))
                 .findFirst();
     }
 

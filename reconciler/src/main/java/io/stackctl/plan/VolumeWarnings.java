@@ -11,6 +11,8 @@ import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.SharedStorage;
+import io.stackctl.volume.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +41,7 @@ final class VolumeWarnings {
     static List<String> of(PlanDraft draft, ClusterState after) {
         var warnings = new VolumeWarnings(draft, after);
         var texts = new ArrayList<String>(warnings.optionConflicts());
+        texts.addAll(warnings.sharedStorageConflicts());
         draft.planned.stream()
                 .filter(PlannedService::changesVersion)
                 .flatMap(planned -> warnings.localDataWarning(planned).stream())
@@ -52,6 +55,19 @@ final class VolumeWarnings {
                 .filter(MountSpec.Volume.class::isInstance)
                 .map(MountSpec.Volume.class::cast)
                 .filter(volume -> volume.name().isPresent());
+    }
+
+    private List<String> sharedStorageConflicts() {
+        SortedSet<String> mounted = new TreeSet<>();
+        for (PlannedService planned : draft.planned) {
+            VolumeMount.of(planned.spec()).forEach(mount -> mounted.add(mount.name()));
+        }
+        var sharedStorage = new SharedStorage(after);
+        List<String> texts = new ArrayList<>();
+        for (String name : mounted) {
+            after.volumes().get(name).flatMap(sharedStorage::conflict).ifPresent(texts::add);
+        }
+        return texts;
     }
 
     /** A volume in the compose files, and the services that use it. */

@@ -3,13 +3,16 @@ package io.stackctl.problem;
 import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.storage.SharedStorage;
 import io.stackctl.template.TerminalText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -33,6 +36,7 @@ public final class Problems {
         DeployProblems.find(state, found);
         TaskProblems.find(state, now, found);
         state.backupStatuses().forEach(status -> found.addBackup(status, now));
+        found.addVolumeConflicts(state);
         return found;
     }
 
@@ -56,6 +60,22 @@ public final class Problems {
                         name.isEmpty() ? status.repository() : name,
                         status.stack(),
                         problem));
+    }
+
+    private void addVolumeConflicts(ClusterState state) {
+        var sharedStorage = new SharedStorage(state);
+        for (LocalVolume volume : state.volumes()) {
+            Optional<String> conflict = sharedStorage.conflict(volume);
+            if (conflict.isPresent()) {
+                add(
+                        "volume-conflict",
+                        volume.name(),
+                        0,
+                        volume.name(),
+                        volume.owner().orElse(""),
+                        conflict.get());
+            }
+        }
     }
 
     private void addNode(Node node) {

@@ -3,11 +3,13 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.RunOnce;
+import io.stackctl.storage.SharedStorage;
 import io.stackctl.volume.VolumeMount;
 import java.util.Comparator;
 import java.util.Optional;
@@ -25,6 +27,9 @@ final class VolumeLocator implements Stage {
         if (!draft.state().settings().locatesVolumes()) {
             return;
         }
+        if (draft.sweeps()) {
+            dropLocationsOfSharedStorage(draft);
+        }
         var services = draft.services().stream()
                 .filter(service -> !service.removing() && VolumeMount.any(draft.spec(service)))
                 // Skip pre-deploy and `stackctl run` tasks: they are placed where their service's data is assumed to
@@ -39,6 +44,24 @@ final class VolumeLocator implements Stage {
             } else {
                 places.forEach(place -> locate(draft, place));
             }
+        }
+    }
+
+    /**
+     * A task can be placed before its node reports the volume as shared storage. That location would count as a local
+     * copy, and prevent a failover, as soon as the node or its engine is lost.
+     */
+    private static void dropLocationsOfSharedStorage(Draft draft) {
+        var sharedStorage = new SharedStorage(draft.state());
+        for (LocalVolume volume : draft.state().volumes()) {
+            if (!sharedStorage.isShared(volume) || volume.nodes().isEmpty() || volume.hasTransferOrRestore()) {
+                continue;
+            }
+            LocalVolume remaining = volume;
+            for (NodeId node : volume.nodes()) {
+                remaining = remaining.without(node);
+            }
+            draft.put(new Change.PutVolume(remaining));
         }
     }
 

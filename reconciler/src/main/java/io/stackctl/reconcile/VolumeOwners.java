@@ -9,6 +9,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.SharedStorage;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeNames;
 import java.util.SortedMap;
@@ -35,7 +36,8 @@ final class VolumeOwners implements Stage {
                 collect(draft.spec(service), declared);
             }
         }
-        declared.forEach((name, owners) -> record(draft, name, owners));
+        var sharedStorage = new SharedStorage(draft.state());
+        declared.forEach((name, owners) -> record(draft, sharedStorage, name, owners));
     }
 
     /** A volume that is only declared external gets an entry without owners. */
@@ -58,7 +60,7 @@ final class VolumeOwners implements Stage {
         }
     }
 
-    private static void record(Draft draft, String name, SortedSet<String> owners) {
+    private static void record(Draft draft, SharedStorage sharedStorage, String name, SortedSet<String> owners) {
         var existing = draft.state().volumes().get(name);
         var previousOwner = existing.flatMap(LocalVolume::owner);
         var owner = previousOwner
@@ -72,21 +74,10 @@ final class VolumeOwners implements Stage {
         if (!impliedByName
                 && withinVolumeLimit
                 && previousOwner.filter(owner::equals).isEmpty()
-                && (existing.isPresent() || !isShared(draft, name))) {
+                // Shared storage needs no new record, because deleting the volume leaves its data there.
+                && (existing.isPresent() || !sharedStorage.isSharedEverywhere(name))) {
             draft.put(new Change.PutVolume(
                     existing.orElseGet(() -> LocalVolume.named(name)).ownedBy(owner)));
         }
-    }
-
-    /**
-     * Whether an engine reports the volume as shared storage. Such a volume needs no new owner record, because deleting
-     * it leaves its data in that storage.
-     */
-    private static boolean isShared(Draft draft, String name) {
-        return draft.state()
-                .nodes()
-                .values()
-                .flatMap(node -> node.description().engine().stream())
-                .anyMatch(engine -> engine.sharedVolumes().contains(name));
     }
 }

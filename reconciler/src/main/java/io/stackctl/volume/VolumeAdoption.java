@@ -13,7 +13,9 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.SharedStorage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -93,13 +95,13 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                 }
             }
         }
-        var index = new VolumeIndex(state);
+        var sharedStorage = new SharedStorage(state);
         uses.keySet()
                 .removeIf(name -> state.volumes()
                                 .get(name)
                                 .filter(known -> !known.nodes().isEmpty() || known.hasTransferOrRestore())
                                 .isPresent()
-                        || index.isShared(name));
+                        || sharedStorage.isSharedEverywhere(name));
         if (!uses.isEmpty()) {
             // Skip volumes that running tasks mount: the reconciler records their location from those tasks.
             state.tasks()
@@ -118,6 +120,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
     private static final class Choices {
         private final ClusterState state;
         private final NodeVolumeReports reports;
+        private final SharedStorage sharedStorage;
         private final List<Change> changes = new ArrayList<>();
         private final List<String> notes = new ArrayList<>();
         private final List<String> refusals = new ArrayList<>();
@@ -125,12 +128,10 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         Choices(ClusterState state, NodeVolumeReports reports) {
             this.state = state;
             this.reports = reports;
+            this.sharedStorage = new SharedStorage(state);
         }
 
         void decide(String name, List<VolumeUse> uses) {
-            if (!nodesWith(name, EngineVolumeState.SHARED).isEmpty()) {
-                return;
-            }
             var volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
             var allowed = allowed(uses);
             var withData = nodesWith(name, EngineVolumeState.DATA);
@@ -139,8 +140,17 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             // Ignore copies that are already recorded as old or incomplete: they were abandoned deliberately.
             withData.removeAll(volume.copies().keySet());
             empty.removeAll(volume.copies().keySet());
+            var shared = nodesWithSharedStorage(name);
+            if (!Collections.disjoint(shared, allowed)) {
+                withData.retainAll(allowed);
+                refuseIfAlsoLocal(name, uses, withData, shared);
+                return;
+            }
             if (!withData.isEmpty()) {
                 choose(volume, uses, withData, empty, allowed);
+                return;
+            }
+            if (!shared.isEmpty()) {
                 return;
             }
             if (volume.copies().isEmpty() && uses.stream().anyMatch(VolumeUse::external)) {
@@ -154,6 +164,26 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                             .isPresent()) {
                 adopt(volume, empty);
             }
+        }
+
+        /** A node's response is more recent than its description. */
+        private SortedSet<NodeId> nodesWithSharedStorage(String name) {
+            var nodes = new TreeSet<>(sharedStorage.nodesReporting(name));
+            nodes.removeAll(reports.nodes().keySet());
+            nodes.addAll(nodesWith(name, EngineVolumeState.SHARED));
+            return nodes;
+        }
+
+        /** Without a record, nothing shows whether the local data or the shared data is current. */
+        private void refuseIfAlsoLocal(
+                String name, List<VolumeUse> uses, SortedSet<NodeId> withData, SortedSet<NodeId> shared) {
+            if (withData.isEmpty() || uses.stream().allMatch(use -> use.mount().readOnly())) {
+                return;
+            }
+            refusals.add("volume " + name + " already has data on " + VolumeReasons.names(state, withData)
+                    + ", but is shared storage on " + VolumeReasons.names(state, shared)
+                    + "; choose the local data with `stackctl volume move --use-existing " + name
+                    + " NODE`, or exclude its node with a placement constraint, and run the command again");
         }
 
         private void choose(

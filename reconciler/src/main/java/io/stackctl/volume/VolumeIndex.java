@@ -3,10 +3,9 @@ package io.stackctl.volume;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.release.Release;
-import java.util.List;
+import io.stackctl.storage.SharedStorage;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Indexes of the services and nodes of one state, for volume placement. Each part is built when it is first needed. */
@@ -14,7 +13,7 @@ final class VolumeIndex {
     private final ClusterState state;
     private @Nullable VolumeUsers users;
     private @Nullable TreeMap<String, Service> services;
-    private @Nullable TreeSet<String> shared;
+    private @Nullable SharedStorage sharedStorage;
 
     VolumeIndex(ClusterState state) {
         this.state = state;
@@ -52,20 +51,10 @@ final class VolumeIndex {
         return release.isPresent() && release.get().key(service.id()).isEmpty();
     }
 
-    /**
-     * Whether any engine reports a volume of this name as shared storage rather than local disk, regardless of what the
-     * specs declare.
-     */
-    boolean isShared(String volume) {
-        if (shared == null) {
-            shared = new TreeSet<>();
-            for (var node : state.nodes()) {
-                shared.addAll(node.description()
-                        .engine()
-                        .map(engine -> engine.sharedVolumes())
-                        .orElse(List.of()));
-            }
+    SharedStorage sharedStorage() {
+        if (sharedStorage == null) {
+            sharedStorage = new SharedStorage(state);
         }
-        return shared.contains(volume);
+        return sharedStorage;
     }
 }

@@ -25,12 +25,21 @@ final class VolumeRecords {
 
     /** The mounts that tie the slot to a node. Empty until all managers are new enough to store volume locations. */
     static List<VolumeMount> pinningMounts(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot) {
+        return recordableMounts(state, index, spec, slot).stream()
+                .filter(mount -> !index.sharedStorage().isShared(volume(state, mount)))
+                .toList();
+    }
+
+    /** The mounts that tie the slot to a node, unless the engines report them as shared storage. */
+    static List<VolumeMount> recordableMounts(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot) {
         if (!state.settings().locatesVolumes() || isDerivedFromGlobalService(state, index, spec)) {
             return List.of();
         }
-        return VolumeMount.of(spec, slot).stream()
-                .filter(mount -> mount.pins() && !index.isShared(mount.name()))
-                .toList();
+        return VolumeMount.of(spec, slot).stream().filter(VolumeMount::pins).toList();
+    }
+
+    static LocalVolume volume(ClusterState state, VolumeMount mount) {
+        return state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
     }
 
     private static boolean isDerivedFromGlobalService(ClusterState state, VolumeIndex index, ServiceSpec spec) {
@@ -77,8 +86,11 @@ final class VolumeRecords {
             ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot, NodeId node) {
         var changed = new ArrayList<LocalVolume>();
         var claim = claim(spec, slot);
-        for (var mount : pinningMounts(state, index, spec, slot)) {
-            var before = state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
+        for (var mount : recordableMounts(state, index, spec, slot)) {
+            var before = volume(state, mount);
+            if (index.sharedStorage().isShared(before) && !writesLocalCopy(index, spec, mount, before, node)) {
+                continue;
+            }
             boolean recorded = before.isOn(node)
                     && (VolumeMount.isOneOff(spec) || before.claims().get(claim).equals(Optional.of(node)));
             if (recorded || (mount.readOnly() && !restrictsPlacement(before, index))) {
@@ -97,6 +109,17 @@ final class VolumeRecords {
             changed.add(after);
         }
         return changed;
+    }
+
+    /**
+     * Whether a replica writes to its node's disk although the name is shared storage elsewhere. A job does not count,
+     * because its stray copy would draw the replicas away from the shared data.
+     */
+    private static boolean writesLocalCopy(
+            VolumeIndex index, ServiceSpec spec, VolumeMount mount, LocalVolume volume, NodeId node) {
+        return !mount.readOnly()
+                && !VolumeMount.isOneOff(spec)
+                && index.sharedStorage().isLocalOn(volume, node);
     }
 
     /**

@@ -126,7 +126,7 @@ public final class VolumeScheduler {
                 group.map(located -> groups.nodes(loads, located)).flatMap(nodes -> allowedByVolumes(nodes, allowed));
         if (groupNodes.isPresent()) {
             var chosen = Scheduler.placeOne(
-                            loads, key, id -> groupNodes.get().contains(id) && !hasOldCopy(state, spec, slot, id))
+                            loads, key, id -> groupNodes.get().contains(id) && !hasWrongCopy(state, spec, slot, id))
                     .or(() -> Scheduler.placeOne(
                             loads, key, id -> groupNodes.get().contains(id)));
             if (chosen.isPresent()) {
@@ -140,7 +140,7 @@ public final class VolumeScheduler {
         }
         var node = switch (allowed) {
             case VolumeAffinity.Nodes.Any _ ->
-                Scheduler.placeOne(loads, key, id -> matchesSlot(slot, id) && !hasOldCopy(state, spec, slot, id))
+                Scheduler.placeOne(loads, key, id -> matchesSlot(slot, id) && !hasWrongCopy(state, spec, slot, id))
                         .or(() -> Scheduler.placeOne(loads, key, id -> matchesSlot(slot, id)));
             case VolumeAffinity.Nodes.Preferred(var nodes) ->
                 Scheduler.placeOne(loads, key, id -> nodes.contains(id))
@@ -167,13 +167,23 @@ public final class VolumeScheduler {
     }
 
     /**
-     * Whether the node has an outdated copy of one of the slot's volumes. A task that should start with an empty volume
-     * avoids such nodes.
+     * Whether the node would give the task other data than intended: an outdated copy, shared storage in place of a
+     * local volume, or a local volume in place of shared storage. A task that has a choice avoids such nodes.
      */
-    private boolean hasOldCopy(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
-        return VolumeRecords.pinningMounts(state, index, spec, slot).stream()
-                .flatMap(mount -> state.volumes().get(mount.name()).stream())
-                .anyMatch(volume -> volume.copies().containsKey(node) && !volume.isOn(node));
+    private boolean hasWrongCopy(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
+        for (VolumeMount mount : VolumeRecords.recordableMounts(state, index, spec, slot)) {
+            LocalVolume volume = VolumeRecords.volume(state, mount);
+            boolean local = index.sharedStorage().isLocalOn(volume, node);
+            boolean outdated = volume.copies().containsKey(node) && !volume.isOn(node);
+            if (index.sharedStorage().isShared(volume)) {
+                if (local && !mount.readOnly()) {
+                    return true;
+                }
+            } else if (outdated || !local) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean matchesSlot(Slot slot, NodeId node) {

@@ -10,6 +10,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
@@ -19,6 +20,7 @@ import io.stackctl.problem.Problems;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NewService;
+import io.stackctl.spec.Platform;
 import io.stackctl.spec.backup.BackupPolicy;
 import io.stackctl.spec.backup.PolicyLabel;
 import java.time.Duration;
@@ -152,6 +154,34 @@ class BackupScheduleTest {
     }
 
     @Test
+    void aSharedNamesakeOnAnotherNodeIsAProblemAndDoesNotStopBackups() {
+        repository("offsite", Optional.of("schedule=@hourly"));
+        deploy(Map.of());
+        reportAsShared("n0");
+        reportAsShared("n2", "data");
+
+        assertThat(due(30).getFirst().source().names()).containsExactly("data", "wal");
+        assertThat(problems(0)).singleElement().asString().contains("data on n0, but is shared storage on n2");
+
+        reportAsShared("n0", "data");
+        assertThat(due(30).getFirst().source().names()).containsExactly("wal");
+        assertThat(problems(0)).isEmpty();
+    }
+
+    @Test
+    void aRestoreIsNotPlacedOnASharedNamesake() throws RestoreRefusal {
+        deploy(Map.of());
+        var snapshots = List.of(snapshot(-1));
+        reportAsShared("n1", "data");
+        reportAsShared("n2");
+
+        var plan = RestorePlanner.plan(
+                state, snapshots, new RestorePlanner.Options("data", Optional.empty(), Optional.empty(), false));
+
+        assertThat(plan.restores()).map(PlannedRestore::node).containsOnly(new NodeId("n2"));
+    }
+
+    @Test
     void aPolicySurvivesItsTextForm() {
         var text =
                 "schedule=0 3 * * 1,4; timezone=Europe/Berlin; repository=a; keep-last=2; max-pause=1500ms; fallback=live; command=a; command=b\nc";
@@ -192,18 +222,33 @@ class BackupScheduleTest {
         state = state.with(BackupSchedule.updates(state, BackupJob.all(state), START));
     }
 
+    private void reportAsShared(String node, String... volumes) {
+        var engine = new Node.Engine("28.0.0", "1.44", Immutable.emptyMap(), List.of(), List.of(volumes));
+        var description = new Node.Description(
+                node, new Platform("linux", "x86_64"), 1, 1, Immutable.emptyMap(), 1, Optional.of(engine));
+        var status = new Node.NodeStatus(Node.State.READY, "", "192.0.2.1");
+        apply(List.of(new Change.PutNode(new Node(
+                new NodeId(node),
+                1,
+                Node.Role.WORKER,
+                Node.Availability.ACTIVE,
+                Immutable.emptyMap(),
+                description,
+                status,
+                START,
+                START))));
+    }
+
     private void repository(String name, Optional<String> policy) {
         apply(List.of(new Change.PutBackupRepository(new BackupRepository(
                 name, name, "/" + name, Bytes.of(new byte[0]), BackupRepository.Mode.READ_WRITE, policy))));
     }
 
-    private void deploy(Map<String, String> policies) {
-        var labels = new TreeMap<String, String>();
-        policies.forEach((volume, policy) -> labels.put(BackupPolicy.VOLUME_LABEL + volume, policy));
-        var service = new Service(
-                new ServiceId("s"),
+    private static Service service(String id, String name) {
+        return new Service(
+                new ServiceId(id),
                 Optional.empty(),
-                "db",
+                name,
                 new SpecVersion(1),
                 Optional.empty(),
                 Progress.SETTLED,
@@ -211,6 +256,12 @@ class BackupScheduleTest {
                 START,
                 START,
                 false);
+    }
+
+    private void deploy(Map<String, String> policies) {
+        var labels = new TreeMap<String, String>();
+        policies.forEach((volume, policy) -> labels.put(BackupPolicy.VOLUME_LABEL + volume, policy));
+        var service = service("s", "db");
         var changes = new ArrayList<Change>(List.of(new Change.PutService(service)));
         var mounts = new ArrayList<MountSpec>();
         for (var name : List.of("data", "wal")) {

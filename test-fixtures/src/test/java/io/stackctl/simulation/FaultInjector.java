@@ -5,6 +5,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
+import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.spec.Mode;
 import java.time.Duration;
 import java.time.Instant;
@@ -169,7 +170,7 @@ final class FaultInjector {
             return;
         }
         world.coverage.hit(Fault.ENGINE_LOST);
-        engine = node.description().engine().or(() -> engine);
+        engine = NodeBuilder.withSharedVolumes(node).description().engine().or(() -> engine);
         boolean leased = agent.containers.values().stream().anyMatch(container -> container.lease.isPresent());
         agent.engine.falls(!leased && world.chance(0.5));
         describe(node.id(), Optional.empty());

@@ -115,6 +115,7 @@ final class Operator {
             case OperatorCommand.Restore restore -> backups.restore(restore);
             case OperatorCommand.ForgetVolume(var volume) -> volumes.forget(volume);
             case OperatorCommand.CreateVolume(var volume, int node) -> volumes.create(volume, node);
+            case OperatorCommand.CreateSharedNamesake(var volume) -> volumes.createSharedNamesake(volume);
             case OperatorCommand.LoseVolume(var volume) -> volumes.lose(volume);
             case OperatorCommand.VolumeFailover(var enabled) -> volumes.failover(enabled);
             case OperatorCommand.Scoped(var call) -> scoped.run(call);

@@ -69,6 +69,9 @@ sealed interface OperatorCommand {
     /** The volume's current copy disappears from its engine. */
     record LoseVolume(String volume) implements OperatorCommand {}
 
+    /** A node without a copy of the volume gets shared storage of the same name. */
+    record CreateSharedNamesake(String volume) implements OperatorCommand {}
+
     record VolumeFailover(boolean enabled) implements OperatorCommand {}
 
     /** A request of a client with the deploy role. */

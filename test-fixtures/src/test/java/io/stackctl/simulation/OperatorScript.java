@@ -111,6 +111,10 @@ final class OperatorScript {
             script.add(new OperatorCommand.Wait(
                     oneIn(3) ? 20_000 : oneIn(2) ? random.nextInt(1_500) : random.nextInt(7_000)));
         }
+        if (volumes && storage.nextBoolean()) {
+            script.add(new OperatorCommand.CreateSharedNamesake("a_data"));
+            script.add(storage.nextInt(4) == 0 ? deploy("a") : new OperatorCommand.Drain(0, true));
+        }
         script.add(new OperatorCommand.Wait(100));
         return List.copyOf(script);
     }

@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.volume.VolumeAdoption;
 import io.stackctl.volume.VolumeCondition;
 import io.stackctl.volume.VolumeOperations;
@@ -38,6 +39,21 @@ final class VolumeCommands {
         agent.volumes.foreign.put(volume, VolumeAdoption.EngineVolumeState.DATA);
         model.created(volume, agent.node());
         return true;
+    }
+
+    /** The models know only local data, so the volume must have a recorded copy that failover cannot abandon. */
+    boolean createSharedNamesake(String volume) {
+        var state = world.leader.withPendingRequests();
+        if (location(volume).isEmpty() || !state.settings().waitsForVolumes()) {
+            return false;
+        }
+        var copies = state.volumes().get(volume).orElseThrow().copies();
+        var node = state.nodes()
+                .values()
+                .filter(other -> !copies.containsKey(other.id()))
+                .findFirst();
+        node.ifPresent(found -> world.leader.request(new Change.PutNode(NodeBuilder.withSharedVolumes(found, volume))));
+        return node.isPresent();
     }
 
     /** Tasks that are already prepared keep their volume, as the engine does not delete one that a container holds. */

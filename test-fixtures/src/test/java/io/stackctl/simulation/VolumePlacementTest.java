@@ -12,6 +12,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.event.ClusterEvents;
+import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.plan.PlacementPreview;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
@@ -22,7 +23,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -151,28 +151,68 @@ class VolumePlacementTest {
 
     @Test
     void anExternalVolumeThatAnEngineKnowsAsNetworkBackedTiesNothingDown() {
-        var node = steps.world.state.nodes().get(new NodeId("n0")).orElseThrow();
-        var known = node.description();
-        var engine = new Node.Engine("28.0.0", "1.44", Immutable.emptyMap(), List.of(), List.of("a_data"));
-        var description = new Node.Description(
-                known.hostname(),
-                known.platform(),
-                known.nanoCpus(),
-                known.memoryBytes(),
-                known.generic(),
-                known.formats(),
-                Optional.of(engine),
-                0,
-                known.dataPath());
-        steps.world.leader.request(new Change.PutNode(node.with(description, steps.world.now)));
-        // These invariants model every volume as local.
-        steps.world.invariants.removeIf(invariant -> invariant instanceof DataStays || invariant instanceof DataLedger);
+        reportAsShared("n0", "n2");
+        dropLocalDataInvariants();
         steps.deploy("db good:1 replicas=1 volume=data");
         steps.accepted(new OperatorCommand.Drain(0, true));
         steps.scenario.comesToRest();
 
-        assertThat(nodes("db")).hasSize(1).doesNotContain("n0");
+        assertThat(nodes("db")).containsExactly("n2");
         assertThat(steps.world.state.volumes().isEmpty()).isTrue();
+    }
+
+    @Test
+    void aSharedNamesakeOnAnotherNodeDoesNotReleaseTheRecordedCopy() {
+        steps.deploy("db good:1 replicas=1 volume=data");
+        reportAsShared("n2");
+        steps.accepted(new OperatorCommand.Drain(0, true));
+        steps.scenario.comesToRest();
+
+        assertThat(nodes("db")).containsExactly("n0");
+        assertThat(plan("db good:1 replicas=1 volume=data").warnings())
+                .anyMatch(text -> text.contains("a_data has its data on n0, but is shared storage on n2"));
+    }
+
+    @Test
+    void aLocalCopyIsRecordedEvenIfTheSharedNamesakeExistedFirst() {
+        reportAsShared("n2");
+        steps.deploy("db good:1 replicas=1 volume=data node=n1");
+        steps.deploy("db good:2 replicas=1 volume=data");
+
+        assertThat(nodes("db")).containsExactly("n1");
+        assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n1"));
+    }
+
+    @Test
+    void aFurtherReplicaAvoidsASharedNamesake() {
+        steps.deploy("db good:1 replicas=1 volume=data");
+        reportAsShared("n1");
+        steps.deploy("db good:1 replicas=2 volume=data");
+
+        assertThat(nodes("db")).containsExactly("n0", "n2");
+    }
+
+    @Test
+    void existingLocalDataWithASharedNamesakeNeedsADecision() {
+        disk("n1").foreign.put("a_data", EngineVolumeState.DATA);
+        reportAsShared("n2");
+
+        assertThat(steps.refused(deploy(file("a", "db good:1 replicas=1 volume=data"), 0)))
+                .contains("a_data already has data on n1, but is shared storage on n2", "--use-existing");
+        steps.deploy("db good:1 replicas=1 volume=data node=n1");
+        assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n1"));
+    }
+
+    @Test
+    void aLocationIsDroppedWhenItsOwnNodeReportsSharedStorageLate() {
+        dropLocalDataInvariants();
+        steps.deploy("db good:1 replicas=1 volume=data");
+        reportAsShared("n1", "n2");
+        assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n0"));
+
+        reportAsShared("n0");
+
+        assertThat(volume("a_data").copies()).isEmpty();
     }
 
     @Test
@@ -346,6 +386,20 @@ class VolumePlacementTest {
         assertThat(nodes("db")).containsExactly("n0");
         assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n0"));
         steps.refused(new OperatorCommand.ForgetVolume("a_data"));
+    }
+
+    private void reportAsShared(String... nodes) {
+        for (var name : nodes) {
+            disk(name).foreign.put("a_data", EngineVolumeState.SHARED);
+            var node = steps.world.state.nodes().get(new NodeId(name)).orElseThrow();
+            steps.world.leader.request(new Change.PutNode(NodeBuilder.withSharedVolumes(node, "a_data")));
+        }
+        steps.scenario.comesToRest();
+    }
+
+    /** These invariants model every volume as local. */
+    private void dropLocalDataInvariants() {
+        steps.world.invariants.removeIf(invariant -> invariant instanceof DataStays || invariant instanceof DataLedger);
     }
 
     private AgentVolumes disk(String node) {
