@@ -182,6 +182,20 @@ class BackupScheduleTest {
     }
 
     @Test
+    void aVolumeThatItsEngineReportsAsSharedIsListedAsNotBackedUp() {
+        deploy(Map.of());
+        var service = state.services().get(new ServiceId("s")).orElseThrow();
+        reportAsShared("n2", "data");
+        assertThat(new UnsupportedMounts(state).of(service)).isEmpty();
+
+        reportAsShared("n0", "data");
+
+        assertThat(new UnsupportedMounts(state).of(service))
+                .map(MountSpec::target)
+                .containsExactly("/data");
+    }
+
+    @Test
     void aPolicySurvivesItsTextForm() {
         var text =
                 "schedule=0 3 * * 1,4; timezone=Europe/Berlin; repository=a; keep-last=2; max-pause=1500ms; fallback=live; command=a; command=b\nc";

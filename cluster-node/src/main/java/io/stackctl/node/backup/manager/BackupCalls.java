@@ -8,6 +8,7 @@ import io.stackctl.backup.PlannedRestore;
 import io.stackctl.backup.RestoreOperations;
 import io.stackctl.backup.RestorePlanner;
 import io.stackctl.backup.RestoreRefusal;
+import io.stackctl.backup.UnsupportedMounts;
 import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.NodeId;
@@ -19,8 +20,6 @@ import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.node.volume.manager.ChangeVolumes;
 import io.stackctl.node.volume.manager.Refusals;
-import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.volume.VolumeUsers;
@@ -88,19 +87,15 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
     }
 
     private void warnAboutMountsNotBackedUp(String target) throws StatusException, InterruptedException {
-        var state = caller.visibleState(operation.state());
-        for (var service : state.services()) {
+        var state = operation.state();
+        var unsupported = new UnsupportedMounts(state);
+        for (var service : caller.visibleState(state).services()) {
             var spec = state.spec(service);
             if (RunOnce.source(spec).isEmpty()
                     && List.of("", spec.name(), BackupSource.stack(spec)).contains(target)) {
-                for (var mount : AnonymousVolumes.mounts(spec)) {
-                    if (!mount.readOnly()
-                            && ((mount instanceof MountSpec.Bind bind
-                                            && !bind.source().endsWith(".sock"))
-                                    || (mount instanceof MountSpec.Volume volume && !volume.onNodeDisk()))) {
-                        operation.warn(spec.name() + ":" + mount.target()
-                                + " is not backed up, because it is not a named local volume");
-                    }
+                for (var mount : unsupported.of(service)) {
+                    operation.warn(spec.name() + ":" + mount.target()
+                            + " is not backed up, because it is not a named local volume");
                 }
             }
         }
