@@ -6,6 +6,7 @@ import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.OwningStack;
 import io.stackctl.spec.backup.BackupSettings;
 import io.stackctl.template.TerminalText;
 import io.stackctl.volume.VolumeMount;
@@ -43,7 +44,7 @@ public final class BackupSchedule {
                 || !state.backupStatuses().isEmpty()
                 || state.services()
                         .values()
-                        .map(state::spec)
+                        .flatMap(service -> state.specs().get(service.spec()).stream())
                         .map(BackupSettings::of)
                         .anyMatch(BackupSettings::hasLabels);
     }
@@ -63,10 +64,15 @@ public final class BackupSchedule {
                 }
             }
         }
-        state.backupStatuses()
-                .keys()
-                .filter(key -> !keys.contains(key))
-                .forEach(key -> changes.add(new Change.RemoveBackupStatus(key)));
+        // Keep the statuses that may belong to a service without a spec, so that they are reported as overdue.
+        List<String> incompleteStacks = BackupSources.servicesWithoutSpec(state)
+                .map(service -> OwningStack.of(state, service))
+                .toList();
+        for (BackupStatus status : state.backupStatuses()) {
+            if (!keys.contains(status.key()) && !incompleteStacks.contains(status.stack())) {
+                changes.add(new Change.RemoveBackupStatus(status.key()));
+            }
+        }
         return changes.stream().limit(MAX_CHANGES_PER_TRANSACTION).toList();
     }
 

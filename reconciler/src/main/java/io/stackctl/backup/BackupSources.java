@@ -53,7 +53,15 @@ public final class BackupSources {
                 && nodesWithCopy(name).isEmpty();
     }
 
+    /** A quarantined service may have lost its spec. It has no sources, because its mounts and policies are unknown. */
+    static Stream<Service> servicesWithoutSpec(ClusterState state) {
+        return state.services().values().filter(service -> !state.specs().contains(service.spec()));
+    }
+
     private void addService(Service service) {
+        if (!state.specs().contains(service.spec())) {
+            return;
+        }
         ServiceSpec spec = state.spec(service);
         if (service.removing() || RunOnce.source(spec).isPresent()) {
             return;
@@ -153,7 +161,9 @@ public final class BackupSources {
         if (task.status().container().isEmpty() && task.status().runningSince().isEmpty()) {
             return false;
         }
-        return VolumeNames.nonDisposable(state.spec(task.spec()), task.slot()).contains(name);
+        Optional<ServiceSpec> spec = state.specs().get(task.spec());
+        return spec.isPresent()
+                && VolumeNames.nonDisposable(spec.get(), task.slot()).contains(name);
     }
 
     /** Identifies the replicas that write the copy. A service without a claim on it counts as its first replica. */

@@ -52,6 +52,9 @@ final class DumpSources {
         if (policy.isEmpty()) {
             return true;
         }
+        if (!state.specs().contains(task.spec())) {
+            return false;
+        }
         ServiceSpec taskSpec = state.spec(task.spec());
         return taskSpec.container().equals(current.container())
                 || policy.get().check(state, taskSpec).isEmpty();

@@ -1,6 +1,7 @@
 package io.stackctl.backup;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Service;
 import io.stackctl.spec.backup.BackupPolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,6 +10,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -49,7 +51,11 @@ public final class Retention {
         series.forEach((subject, newestFirst) -> kept(newestFirst, policies.getOrDefault(subject, List.of()))
                 .forEach(snapshot -> kept.add(snapshot.id())));
         state.volumes().forEach(volume -> volume.restores().forEach(restore -> kept.add(restore.snapshot())));
+        // The policy of a service without a spec may retain more than those of the volume's other services.
+        List<String> unknownServices =
+                BackupSources.servicesWithoutSpec(state).map(Service::name).toList();
         return candidates.stream()
+                .filter(snapshot -> Collections.disjoint(snapshot.services(), unknownServices))
                 .filter(snapshot -> !kept.contains(snapshot.id())
                         && !(snapshot.manual()
                                 && snapshot.time().plus(MIN_MANUAL_RETENTION).isAfter(now)))

@@ -196,6 +196,36 @@ class BackupScheduleTest {
     }
 
     @Test
+    void aServiceWithoutASpecDoesNotStopTheBackupsOfOthers() {
+        apply(List.of(new Change.PutService(service("q", "quarantined"))));
+        assertThat(BackupSchedule.isInUse(state)).isFalse();
+        repository("offsite", Optional.of("schedule=@hourly"));
+        deploy(Map.of());
+
+        assertThat(due(30).getFirst().source().names()).containsExactly("data", "wal");
+    }
+
+    @Test
+    void theBackupsOfAServiceWithoutASpecBecomeOverdue() {
+        repository("offsite", Optional.of("schedule=@hourly"));
+        deploy(Map.of());
+
+        apply(List.of(new Change.RemoveSpec(service("s", "db").spec())));
+
+        assertThat(problems(91)).singleElement().asString().contains("overdue");
+    }
+
+    @Test
+    void retentionKeepsTheSnapshotsOfAServiceWithoutASpec() {
+        repository("offsite", Optional.of("schedule=@hourly; keep-last=1"));
+        deploy(Map.of());
+        apply(List.of(new Change.PutService(service("q", "quarantined"))));
+
+        assertThat(expired(List.of(snapshot(-1), snapshot(-2), snapshot(-3, "service=quarantined"))))
+                .containsExactly(at(-2));
+    }
+
+    @Test
     void aPolicySurvivesItsTextForm() {
         var text =
                 "schedule=0 3 * * 1,4; timezone=Europe/Berlin; repository=a; keep-last=2; max-pause=1500ms; fallback=live; command=a; command=b\nc";

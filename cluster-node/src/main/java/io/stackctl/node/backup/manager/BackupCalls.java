@@ -13,6 +13,7 @@ import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.NodesNamed;
+import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.backup.manager.Reservations.LockSet;
 import io.stackctl.node.backup.restic.Restic;
@@ -68,6 +69,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 jobs.add(job);
             }
         }
+        requireSpecs(target);
         warnAboutMountsNotBackedUp(target);
         if (jobs.isEmpty() && !(target.isEmpty() && caller.grant().isAdmin())) {
             if (request.getIfAny()) {
@@ -86,10 +88,29 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         operation.reportCommitted(id);
     }
 
+    /** Otherwise {@code deploy --backup} would find nothing to back up for such a service, and continue. */
+    private void requireSpecs(String target) throws StatusException {
+        var state = caller.visibleState(operation.state());
+        for (var service : state.services()) {
+            boolean named = !target.isEmpty()
+                    && List.of(service.name(), OwningStack.of(state, service)).contains(target);
+            if (named && !state.specs().contains(service.spec())) {
+                throw Refusals.refused("cannot back up service " + service.name()
+                        + ", because its spec is missing; see `stackctl doctor`");
+            }
+        }
+    }
+
     private void warnAboutMountsNotBackedUp(String target) throws StatusException, InterruptedException {
         var state = operation.state();
         var unsupported = new UnsupportedMounts(state);
         for (var service : caller.visibleState(state).services()) {
+            if (!state.specs().contains(service.spec())) {
+                if (target.isEmpty()) {
+                    operation.warn("service " + service.name() + " is not backed up, because its spec is missing");
+                }
+                continue;
+            }
             var spec = state.spec(service);
             if (RunOnce.source(spec).isEmpty()
                     && List.of("", spec.name(), BackupSource.stack(spec)).contains(target)) {

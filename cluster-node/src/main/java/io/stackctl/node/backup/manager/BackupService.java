@@ -124,8 +124,12 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
                     .visibleState(state)
                     .backupStatuses()
                     .forEach(status -> reply.addStatuses(BackupCodec.toMessage(status)));
+            var restores = PlannedRestore.all(state);
+            if (restores.isEmpty()) {
+                return reply.build();
+            }
             var users = VolumeUsers.of(state);
-            PlannedRestore.all(state).stream()
+            restores.stream()
                     .filter(planned -> access.canSee(users, planned.volume()))
                     .forEach(planned -> reply.addRestores(UnfinishedRestore.newBuilder()
                             .setVolume(planned.volume())
