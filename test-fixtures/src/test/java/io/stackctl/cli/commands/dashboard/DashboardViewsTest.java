@@ -77,6 +77,25 @@ class DashboardViewsTest {
     }
 
     @Test
+    void aServiceIsUnschedulableOnlyWhileNoNodeAcceptsItsTask() throws IOException {
+        dashboard.deploy("batch", """
+                services:
+                  worker:
+                    image: app:1
+                    deploy:
+                      placement: {constraints: [node.labels.disk == ssd]}
+                      update_config: {monitor: 1ms}
+                """, "--detach");
+        var pending =
+                awaitService("batch_worker", service -> service.path("health").has("unschedulable"));
+        assertThat(pending.at("/health/unschedulable").toString()).isEqualTo("true");
+
+        dashboard.good("node", "update", "--label-add", "disk=ssd", "fake");
+        assertThat(awaitState("batch_worker", "running").path("health").has("unschedulable"))
+                .isFalse();
+    }
+
+    @Test
     void aNodeWhoseEngineStopsShowsTheCondition() throws IOException {
         dashboard.cluster().loseEngine();
 
