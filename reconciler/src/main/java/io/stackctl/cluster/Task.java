@@ -229,10 +229,11 @@ public record Task(
         if (isVolumeMissing()) {
             return status.typedError().map(TaskError::detail);
         }
-        if (waitReason().orElse(null) instanceof WaitReason.Volume(var explanation)) {
-            return Optional.of(explanation);
+        WaitReason reason = waitReason().orElse(null);
+        if (reason instanceof WaitReason.Restore restore) {
+            return Optional.of(restore.explanation());
         }
-        return Optional.empty();
+        return reason instanceof WaitReason.Volume(var explanation) ? Optional.of(explanation) : Optional.empty();
     }
 
     private boolean isVolumeMissing() {

@@ -37,10 +37,6 @@ public final class ServiceOperations {
         PROMOTE
     }
 
-    /**
-     * When a rollback is paused, the reason for the rollback is appended to the pause reason after this separator, so
-     * that it can be restored when the rollback resumes.
-     */
     private ServiceOperations() {}
 
     /** Returns the changes that apply the operation to the services. Services already in that state produce none. */

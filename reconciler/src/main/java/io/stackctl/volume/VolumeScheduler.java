@@ -119,7 +119,7 @@ public final class VolumeScheduler {
         var allowed = allowed(state, spec, slot);
         var blocker = transferReason(state, spec, slot, allowed).or(() -> limitReason(state, spec, slot));
         if (blocker.isPresent()) {
-            return new Decision.Waiting(new WaitReason.Volume(blocker.get()));
+            return new Decision.Waiting(blocker.get());
         }
         var group = groups.of(state, currentSpec(state, key));
         var groupNodes =
@@ -214,21 +214,30 @@ public final class VolumeScheduler {
      * Why the task must wait for a volume transfer or restore; empty if it need not. Only tasks that could be placed on
      * the source or target node wait.
      */
-    private static Optional<String> transferReason(
+    private static Optional<WaitReason> transferReason(
             ClusterState state, ServiceSpec spec, Slot slot, VolumeAffinity.Nodes allowed) {
         for (var mount : VolumeMount.of(spec, slot)) {
             var volume = state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
             for (var restore : volume.restores()) {
                 if (mayUse(node -> volume.blocks(restore, node), slot, allowed)) {
-                    return Optional.of(VolumeReasons.restoreInProgress(mount.name(), restore));
+                    return Optional.of(restoreReason(mount.name(), restore));
                 }
             }
             var transfer = volume.transfer();
             if (transfer.isPresent() && mayUse(transfer.get()::involves, slot, allowed)) {
-                return Optional.of(VolumeReasons.transferInProgress(state, mount.name(), transfer.get()));
+                return Optional.of(
+                        new WaitReason.Volume(VolumeReasons.transferInProgress(state, mount.name(), transfer.get())));
             }
         }
         return Optional.empty();
+    }
+
+    /** A restore without a snapshot never runs. It only holds the volume until a user abandons the data. */
+    private static WaitReason restoreReason(String volume, LocalVolume.Restore restore) {
+        String explanation = VolumeReasons.restoreInProgress(volume, restore);
+        return restore.snapshot().isEmpty()
+                ? new WaitReason.Volume(explanation)
+                : new WaitReason.Restore(volume, explanation);
     }
 
     private static boolean mayUse(Predicate<NodeId> involved, Slot slot, VolumeAffinity.Nodes allowed) {
@@ -239,13 +248,13 @@ public final class VolumeScheduler {
                 || nodes.stream().anyMatch(involved);
     }
 
-    private Optional<String> limitReason(ClusterState state, ServiceSpec spec, Slot slot) {
+    private Optional<WaitReason> limitReason(ClusterState state, ServiceSpec spec, Slot slot) {
         if (state.volumes().size() < Limits.VOLUMES) {
             return Optional.empty();
         }
         return VolumeRecords.pinningMounts(state, index, spec, slot).stream()
                 .filter(mount -> !state.volumes().contains(mount.name()))
                 .findFirst()
-                .map(mount -> VolumeReasons.limitReached(mount.name()));
+                .map(mount -> new WaitReason.Volume(VolumeReasons.limitReached(mount.name())));
     }
 }

@@ -27,10 +27,7 @@ class MessageTextTest {
             "ErrorReport",
             // These split a message into the problem and its remedy.
             "ConditionChecks",
-            "DeployRoleChecks",
-            "VolumeChecks",
-            // This recognizes its own restore by the text that VolumeReasons renders for it.
-            "RestoreRunner");
+            "VolumeChecks");
 
     @Test
     void onlyTheListedClassesInspectMessages() throws IOException {

@@ -4,7 +4,13 @@ import static io.stackctl.simulation.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterProblem;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Webhook;
+import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.Planned;
@@ -102,6 +108,31 @@ class ProblemsTest {
         assertThat(Problems.of(world.state.with(rollback.plan().changes()), world.now)
                         .active())
                 .isEmpty();
+    }
+
+    @Test
+    void aFailedDeployIsReportedWithoutHealthCheckOutput() {
+        steps.deploy("unhealthy good:1");
+        steps.begin("unhealthy good:2");
+        String start = "revision 2 failed: service a_unhealthy: 1 task failed to start: ";
+        for (String output : List.of("password=hunter2", "a\nhunter2: dockerexec: unhealthy container")) {
+            assertThat(problemsAfter(new TaskError.Unhealthy(output))).containsExactly(start + "unhealthy");
+            assertThat(problemsAfter(new TaskError.StoppedUnhealthy(1, output)))
+                    .containsExactly(start + "task: non-zero exit (1): unhealthy");
+        }
+        assertThat(problemsAfter(new TaskError.Other("pull unhealthy: denied")))
+                .containsExactly(start + "pull unhealthy: denied");
+    }
+
+    /** The problem messages if the only service's rollout ends with a task that has this error. */
+    private List<String> problemsAfter(TaskError error) {
+        Service service = world.state.services().values().findFirst().orElseThrow();
+        var cause = new RolloutCause.TasksNotStarted(1, Optional.of(error.text()));
+        Change pause =
+                new Change.PutService(service.with(new Progress.Paused(Progress.Direction.FORWARD, cause, world.now)));
+        return Problems.of(world.state.with(List.of(pause)), world.now).active().stream()
+                .map(ClusterProblem::message)
+                .toList();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.backup.RecoveryPlan;
 import io.stackctl.backup.RestoreOperations;
@@ -15,8 +16,11 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.schedule.NodeLoads;
 import io.stackctl.volume.VolumeOperations;
+import io.stackctl.volume.VolumeScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -100,6 +104,24 @@ class RestoreTest {
         steps.accepted(new OperatorCommand.Backup("a"));
 
         assertThat(planned("a", Optional.of("b"))).containsExactlyInAnyOrder("b_data n0", "b_data n1");
+    }
+
+    @Test
+    void aTaskWaitsForARestoreOnlyIfItsVolumeHasABackup() {
+        deployAndBackUp("db good:1 GLOBAL volume=data");
+
+        assertThat(waitReasonInRecovery(backups.snapshots))
+                .isEqualTo(new WaitReason.Restore("a_data", "volume a_data is being restored from a backup"));
+        assertThat(waitReasonInRecovery(List.of())).isInstanceOf(WaitReason.Volume.class);
+    }
+
+    private WaitReason waitReasonInRecovery(List<BackupSnapshot> snapshots) {
+        var state = world.state.with(
+                RecoveryPlan.of(world.state, _ -> true, snapshots, 0).changes());
+        var key = state.services().values().findFirst().orElseThrow().spec();
+        var decision = new VolumeScheduler(state)
+                .place(state, NodeLoads.of(state, world.now), key, new Slot.OnNode(new NodeId("n0")));
+        return ((VolumeScheduler.Decision.Waiting) decision).waitReason();
     }
 
     @Test

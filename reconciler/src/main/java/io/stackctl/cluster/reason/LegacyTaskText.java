@@ -15,6 +15,7 @@ final class LegacyTaskText {
     private static final String STOPPED_UNHEALTHY = "dockerexec: unhealthy container";
 
     private static final Pattern UNSCHEDULABLE = pattern("(?:no suitable node|must share ).*");
+    private static final Pattern RESTORE = pattern(VOLUME + "(volume (\\S+) is being restored from a backup.*)");
     private static final Pattern NETWORK = pattern("(?:network|address|no free address|no free published port) .*");
     private static final Pattern DEPENDENCY =
             pattern("depends_on (.*): service_(started|healthy|completed)(?:_successfully)?");
@@ -26,11 +27,18 @@ final class LegacyTaskText {
     private static final Pattern EXIT =
             pattern("task: non-zero exit \\((-?\\d{1,9})\\)(: " + STOPPED_UNHEALTHY + ")?(?:: |\\z)(.*)");
 
+    /** Where a quoted health check failure begins. A bare "unhealthy" may be the name of a service or an image. */
+    private static final Pattern PROBE_FAILURE = pattern(STOPPED_UNHEALTHY + "|(?<= failed to start: )unhealthy: ");
+
     private LegacyTaskText() {}
 
     static WaitReason waitReason(String text) {
         if (text.equals("waiting for the restart delay")) {
             return new WaitReason.RestartDelay();
+        }
+        Matcher restore = RESTORE.matcher(text);
+        if (restore.matches()) {
+            return new WaitReason.Restore(restore.group(2), restore.group(1));
         }
         if (text.startsWith(VOLUME)) {
             return new WaitReason.Volume(text.substring(VOLUME.length()));
@@ -98,8 +106,8 @@ final class LegacyTaskText {
     }
 
     static String withoutProbeOutput(String text) {
-        int index = text.indexOf(STOPPED_UNHEALTHY);
-        return index < 0 ? text : text.substring(0, index) + "unhealthy";
+        Matcher failure = PROBE_FAILURE.matcher(text);
+        return failure.find() ? text.substring(0, failure.start()) + "unhealthy" : text;
     }
 
     private static Pattern pattern(String regex) {

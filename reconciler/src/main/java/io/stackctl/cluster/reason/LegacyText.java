@@ -131,6 +131,16 @@ public final class LegacyText {
         return error.startsWith("service ");
     }
 
+    /** Whether a manager's problem with a peer says that the peer denied the call. */
+    public static boolean isPermissionDenied(String problem) {
+        return problem.startsWith("Permission denied");
+    }
+
+    /** Splits a violation of the deploy role into the setting and its remedy. A truncated one may lack the remedy. */
+    public static List<String> violationParts(String violation) {
+        return List.of(violation.split("; (?=an admin can)", 2));
+    }
+
     /** Whether an error says that the calling node is not a manager. */
     public static boolean isCallerNotAManager(String error) {
         return error.endsWith(" is not a manager");

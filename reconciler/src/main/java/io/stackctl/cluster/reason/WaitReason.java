@@ -17,6 +17,9 @@ public sealed interface WaitReason {
     /** The data of a node-local volume is not available on a node that can run the task. */
     record Volume(String explanation) implements WaitReason {}
 
+    /** A node-local volume is being restored from a backup. */
+    record Restore(String volume, String explanation) implements WaitReason {}
+
     /** A {@code depends_on} condition is not met. {@code service} is the name in the compose file. */
     record Dependency(String service, Condition condition) implements WaitReason {}
 
@@ -44,6 +47,7 @@ public sealed interface WaitReason {
             case Unschedulable(var explanation) -> explanation;
             case Network(var explanation) -> explanation;
             case Volume(var explanation) -> "waiting for its data: " + explanation;
+            case Restore(var _, var explanation) -> new Volume(explanation).text();
             case Dependency(var service, var condition) -> "depends_on " + service + ": " + composeName(condition);
             case Storage(var storage, var writer) ->
                 "waiting for exclusive use of " + storage + ", which service " + writer + " writes";

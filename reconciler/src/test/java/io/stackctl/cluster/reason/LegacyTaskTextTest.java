@@ -14,6 +14,8 @@ class LegacyTaskTextTest {
         check("no suitable node", new WaitReason.Unschedulable("no suitable node"));
         check("network a does not exist", new WaitReason.Network("network a does not exist"));
         check("waiting for its data: volume a is on node n", new WaitReason.Volume("volume a is on node n"));
+        String restoring = "volume a is being restored from a backup, but the disk is full";
+        check("waiting for its data: " + restoring, new WaitReason.Restore("a", restoring));
         check("depends_on db: service_started", new WaitReason.Dependency("db", Condition.STARTED));
         check("depends_on db: service_healthy", new WaitReason.Dependency("db", Condition.HEALTHY));
         check("depends_on db: service_completed_successfully", new WaitReason.Dependency("db", Condition.COMPLETED));

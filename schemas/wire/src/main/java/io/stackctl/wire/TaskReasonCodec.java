@@ -22,6 +22,9 @@ final class TaskReasonCodec {
             case WaitReason.Unschedulable(var explanation) -> message.setUnschedulable(explanation);
             case WaitReason.Network(var explanation) -> message.setNetwork(explanation);
             case WaitReason.Volume(var explanation) -> message.setVolume(explanation);
+            case WaitReason.Restore(var volume, var explanation) ->
+                message.setRestore(
+                        WaitReasonMessage.Restore.newBuilder().setVolume(volume).setExplanation(explanation));
             case WaitReason.Dependency(var service, var condition) ->
                 message.setDependency(WaitReasonMessage.Dependency.newBuilder()
                         .setService(service)
@@ -48,6 +51,9 @@ final class TaskReasonCodec {
             case UNSCHEDULABLE -> new WaitReason.Unschedulable(message.getUnschedulable());
             case NETWORK -> new WaitReason.Network(message.getNetwork());
             case VOLUME -> new WaitReason.Volume(message.getVolume());
+            case RESTORE ->
+                new WaitReason.Restore(
+                        message.getRestore().getVolume(), message.getRestore().getExplanation());
             case DEPENDENCY ->
                 new WaitReason.Dependency(
                         message.getDependency().getService(),

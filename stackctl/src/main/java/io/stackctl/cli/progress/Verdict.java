@@ -164,7 +164,8 @@ public sealed interface Verdict {
         return new Failed(reasons.toString(), List.copyOf(failedTasks));
     }
 
-    private static Optional<RolloutCause> stopCause(ServiceState service) {
+    /** Why the service's rollout is paused or was rolled back. */
+    static Optional<RolloutCause> stopCause(ServiceState service) {
         return switch (service.service().progress()) {
             case Progress.Paused paused -> Optional.of(paused.cause());
             case Progress.RolledBack rolledBack -> Optional.of(rolledBack.cause());

@@ -18,6 +18,7 @@ import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.StackPhase;
@@ -155,15 +156,23 @@ public final class DeployWait {
         var tasks = status.services().stream()
                 .flatMap(service -> service.tasks().stream())
                 .toList();
+        List<TaskFailures.Group> blamed = failures.groupsOf(failedTasks, tasks);
+        List<RolloutCause> causes = status.services().stream()
+                .flatMap(service -> Verdict.stopCause(service).stream())
+                .toList();
         var hints = new ArrayList<String>();
-        hints.add(Stream.concat(failures.groupsOf(failedTasks, tasks).stream(), failures.all().stream())
+        hints.add(Stream.concat(blamed.stream(), failures.all().stream())
                 .flatMap(group -> troubleshootingHint(group.first(), status).stream())
                 .findFirst()
                 .orElse("Show the tasks with: " + awaited.progressCommand()));
         if (code == ExitCode.FAILED) {
             awaited.rollbackCommand(client).ifPresent(command -> hints.add("Roll back with: " + command));
         }
-        return finish(code, awaited.operation() + outcome + failures.explain(reason, failedTasks, tasks), hints);
+        return finish(
+                code,
+                awaited.operation() + outcome + failures.explain(reason, failedTasks, tasks),
+                hints,
+                failures.repeatedExcept(blamed, causes));
     }
 
     /**
@@ -183,15 +192,14 @@ public final class DeployWait {
     }
 
     /** Prints how often each failure recurred, since only its first occurrence was shown. */
-    private void printRepeatCounts(String finalMessage) {
+    private void printRepeatCounts(List<TaskFailures.Group> repeated) {
         printer.end();
-        failures.repeated(finalMessage)
-                .forEach(group ->
-                        printMessage((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
+        repeated.forEach(
+                group -> printMessage((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
     }
 
     private ExitCode finishConverged() {
-        printRepeatCounts("");
+        printRepeatCounts(failures.repeated());
         if (expected.changed() || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)) {
             printMessage(awaited.convergedMessage(countdown.elapsed()));
         } else {
@@ -215,7 +223,7 @@ public final class DeployWait {
     }
 
     private ExitCode finishCanary(String summary) {
-        printRepeatCounts("");
+        printRepeatCounts(failures.repeated());
         warnAboutNodes();
         context.printNotice(
                 "canary of " + awaited.name() + " is serving: " + summary + ". Continue with: stackctl promote "
@@ -230,11 +238,12 @@ public final class DeployWait {
     }
 
     private Optional<ExitCode> finish(ExitCode code, String reason) {
-        return finish(code, reason, List.of());
+        return finish(code, reason, List.of(), failures.repeated());
     }
 
-    private Optional<ExitCode> finish(ExitCode code, String reason, List<String> hints) {
-        printRepeatCounts(reason);
+    private Optional<ExitCode> finish(
+            ExitCode code, String reason, List<String> hints, List<TaskFailures.Group> repeated) {
+        printRepeatCounts(repeated);
         warnAboutNodes();
         context.printNotice(reason);
         hints.forEach(context::printNotice);
@@ -245,7 +254,7 @@ public final class DeployWait {
     private ExitCode finishTimedOut() {
         String missing =
                 last.map(status -> awaited.view(status, expected).waitingFor()).orElse("");
-        printRepeatCounts("");
+        printRepeatCounts(failures.repeated());
         warnAboutNodes();
         String reason = "timeout after " + Durations.brief(timeout.orElse(Duration.ZERO)) + ": " + awaited.name()
                 + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);

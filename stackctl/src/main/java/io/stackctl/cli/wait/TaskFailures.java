@@ -49,6 +49,17 @@ final class TaskFailures {
      * for a single service.
      */
     record Group(String service, Task first, int count) {
+        private boolean hasSameCountAndCause(Group other) {
+            return count == other.count && TaskDescriptions.cause(first).equals(TaskDescriptions.cause(other.first));
+        }
+
+        private boolean isCountedBy(RolloutCause cause) {
+            if (cause instanceof RolloutCause.RollbackRefused refused) {
+                return isCountedBy(refused.failure());
+            }
+            return cause instanceof RolloutCause.TasksNotStarted notStarted && notStarted.count() == count;
+        }
+
         /** Returns a summary such as {@code 3 tasks failed: exit 1}. */
         String text() {
             if (first.status().unhealthy()) {
@@ -128,13 +139,16 @@ final class TaskFailures {
                         .map(task -> new Group("", task, 1)));
     }
 
-    /** Returns the failures that occurred more than once and whose count {@code finalMessage} does not already give. */
-    List<Group> repeated(String finalMessage) {
-        return all().stream()
-                .filter(group -> group.count() > 1)
-                .filter(group -> !finalMessage.contains(group.text())
-                        && !finalMessage.contains(
-                                new RolloutCause.TasksNotStarted(group.count(), Optional.empty()).text()))
+    /** Returns the failures that occurred more than once. */
+    List<Group> repeated() {
+        return all().stream().filter(group -> group.count() > 1).toList();
+    }
+
+    /** Returns the repeated failures whose count neither a blamed failure nor a rollout's cause already gives. */
+    List<Group> repeatedExcept(List<Group> blamed, List<RolloutCause> causes) {
+        return repeated().stream()
+                .filter(group -> blamed.stream().noneMatch(group::hasSameCountAndCause))
+                .filter(group -> causes.stream().noneMatch(group::isCountedBy))
                 .toList();
     }
 

@@ -21,6 +21,9 @@ final class TaskStatusTracker {
     /** The status before engine failures replaced it. */
     private Optional<Status> beforeFailure = Optional.empty();
 
+    /** The status that reported the latest engine failure. */
+    private Optional<Status> lastFailure = Optional.empty();
+
     TaskStatusTracker(InstantSource clock, Consumer<Status> onChange, Optional<Status> recorded) {
         this.clock = clock;
         this.onChange = onChange;
@@ -86,6 +89,7 @@ final class TaskStatusTracker {
         }
         beforeFailure = beforeFailure.or(() -> Optional.of(status));
         var blocked = Statuses.blocked(status, clock.instant(), reason);
+        lastFailure = Optional.of(blocked);
         if (!blocked.error().equals(status.error())) {
             setStatus(blocked);
         }
@@ -101,12 +105,16 @@ final class TaskStatusTracker {
         var earlier = beforeFailure;
         beforeFailure = Optional.empty();
         if (earlier.isPresent() && !status.phase().terminal()) {
-            boolean showsFailure = status.message().equals(status.error().orElse(""));
+            boolean showsFailure = lastFailure.filter(this::stillShows).isPresent();
             setStatus(Statuses.withMessage(
                     status,
                     clock.instant(),
                     showsFailure ? earlier.get().activity() : status.activity(),
                     showsFailure ? earlier.get().storedError() : Optional.empty()));
         }
+    }
+
+    private boolean stillShows(Status reported) {
+        return status.message().equals(reported.message()) && status.error().equals(reported.error());
     }
 }

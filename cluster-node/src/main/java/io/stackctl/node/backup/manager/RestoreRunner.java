@@ -9,6 +9,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.node.volume.manager.AbortCheck;
 import io.stackctl.node.volume.manager.NodeCall;
 import io.stackctl.node.volume.manager.NodeCopies;
@@ -260,15 +261,19 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
                         && !(task.node().isPresent() && VolumeOperations.isLost(operation.state(), task)))
                 .toList();
         var waitReasons = starting.stream()
+                .filter(task -> !waitsForRestoredVolume(task))
                 .flatMap(task -> task.volumeWait().stream())
-                .filter(reason -> restores.stream()
-                        .noneMatch(planned -> reason.startsWith(
-                                VolumeReasons.restoreInProgress(planned.volume(), planned.restore()))))
                 .toList();
         if (!waitReasons.isEmpty() && waitReasons.size() == starting.size()) {
             operation.warn("service " + service.name() + " still waits: " + waitReasons.getFirst());
         }
         return waitReasons.size() == starting.size();
+    }
+
+    /** A task keeps this reason after the restore is committed, until the scheduler's next pass. */
+    private boolean waitsForRestoredVolume(Task task) {
+        return task.waitReason().orElse(null) instanceof WaitReason.Restore restore
+                && restores.stream().anyMatch(planned -> planned.volume().equals(restore.volume()));
     }
 
     private String describeVolumes() {

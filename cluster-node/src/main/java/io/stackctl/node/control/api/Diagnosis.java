@@ -143,7 +143,9 @@ public final class Diagnosis {
             return other.setReply(fullReply.toBuilder().setNow(shallowReply.getNow()))
                     .build();
         } catch (StatusRuntimeException failure) {
-            return other.setProblem(problem(failure.getStatus())).build();
+            return other.setProblem(problem(failure.getStatus()))
+                    .setDenied(failure.getStatus().getCode() == Status.Code.PERMISSION_DENIED)
+                    .build();
         }
     }
 

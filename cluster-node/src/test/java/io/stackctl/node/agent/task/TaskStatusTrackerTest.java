@@ -17,6 +17,15 @@ class TaskStatusTrackerTest {
             new TaskStatusTracker(() -> Instant.EPOCH, reported::add, Optional.empty());
 
     @Test
+    void progressSinceAnEngineFailureIsKept() {
+        account.setBlocked("cannot reach the Docker Engine");
+        account.setWaiting("pulling the image");
+        account.clearBlocked();
+        assertThat(account.status().message()).isEqualTo("pulling the image");
+        assertThat(account.status().error()).isEmpty();
+    }
+
+    @Test
     void aTaskThatLivesOnAfterFailuresOfItsEngineServesAgainWhateverElseIsWrongWithIt() {
         account.setStatus(Status.of(Phase.RUNNING, Instant.EPOCH, "started"));
         account.setError(Optional.of(new TaskError.Other("nothing in the container is listening on port 80")));

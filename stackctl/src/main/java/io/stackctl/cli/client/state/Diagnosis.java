@@ -1,6 +1,7 @@
 package io.stackctl.cli.client.state;
 
 import io.stackctl.cluster.Quarantine;
+import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.QuarantineCodec;
 import io.stackctl.wire.proto.DiagnoseReply;
@@ -27,7 +28,7 @@ public record Diagnosis(
         List<Clock> clocks,
         List<Quarantine> quarantines,
         boolean safeMode,
-        List<String> violations) {
+        List<ForbiddenSetting> violations) {
 
     /** Creates the diagnosis of a manager that has no quarantines and is not in safe mode. */
     public Diagnosis(String node, Instant now, long revision, List<Peer> peers, List<Clock> clocks) {
@@ -45,10 +46,24 @@ public record Diagnosis(
      * The result of querying another manager.
      *
      * @param problem why it did not respond; empty if it did
+     * @param denied whether it was reached but denied the call
      * @param requestedAt the time of the request; this and {@code respondedAt} use the querying manager's clock
      */
     public record Peer(
-            String node, String problem, Instant requestedAt, Instant respondedAt, Optional<Diagnosis> reply) {}
+            String node,
+            String problem,
+            boolean denied,
+            Instant requestedAt,
+            Instant respondedAt,
+            Optional<Diagnosis> reply) {}
+
+    /** A setting that the deploy role may not use, and how to permit it. */
+    public record ForbiddenSetting(String description, Optional<String> remedy) {
+        private static ForbiddenSetting decode(String violation) {
+            List<String> parts = LegacyText.violationParts(violation);
+            return new ForbiddenSetting(parts.getFirst(), parts.stream().skip(1).findFirst());
+        }
+    }
 
     /** The readings of a manager's and a node's clock at the same moment. */
     public record Clock(String node, Instant managerTime, Instant nodeTime) {}
@@ -59,6 +74,7 @@ public record Diagnosis(
             peers.add(new Peer(
                     peer.getNodeId(),
                     peer.getProblem(),
+                    peer.hasDenied() ? peer.getDenied() : LegacyText.isPermissionDenied(peer.getProblem()),
                     instant(peer.getRequestedAt()),
                     instant(peer.getRespondedAt()),
                     peer.hasReply() ? Optional.of(of(peer.getReply())) : Optional.empty()));
@@ -78,7 +94,7 @@ public record Diagnosis(
                         .toList(),
                 quarantines,
                 reply.getSafeMode(),
-                reply.getViolationsList());
+                reply.getViolationsList().stream().map(ForbiddenSetting::decode).toList());
     }
 
     private static Instant instant(long nanos) {

@@ -7,17 +7,13 @@ import java.util.List;
 final class DeployRoleChecks {
     private DeployRoleChecks() {}
 
-    /** Each violation ends with its remedy, after a semicolon. */
     static List<Finding> of(Diagnosis diagnosis) {
         return diagnosis.violations().stream()
-                .map(violation -> {
-                    var parts = violation.split("; (?=an admin can)", 2);
-                    return Finding.warn(
-                            "deploy role",
-                            parts[0] + ", which no deploy grant for its stack permits",
-                            "if that is not intended, change or remove the service"
-                                    + (parts.length > 1 ? "; otherwise " + parts[1] : ""));
-                })
+                .map(setting -> Finding.warn(
+                        "deploy role",
+                        setting.description() + ", which no deploy grant for its stack permits",
+                        "if that is not intended, change or remove the service"
+                                + setting.remedy().map("; otherwise "::concat).orElse("")))
                 .toList();
     }
 }

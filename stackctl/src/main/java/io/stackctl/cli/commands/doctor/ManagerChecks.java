@@ -80,7 +80,7 @@ public final class ManagerChecks {
                 findings.add(Finding.fail(
                         "way " + name(from.node()) + " to " + name(other.node()),
                         other.problem(),
-                        other.problem().startsWith("Permission denied")
+                        other.denied()
                                 ? name(other.node()) + " is running, but does not accept " + name(from.node())
                                         + " as a manager; compare stackctl node ls on both"
                                 : "start the daemon on " + name(other.node()) + ", or open its port to "

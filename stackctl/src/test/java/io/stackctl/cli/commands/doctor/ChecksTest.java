@@ -9,7 +9,12 @@ import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.policy.Permission;
+import io.stackctl.policy.Violation;
 import io.stackctl.spec.Platform;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.proto.DiagnoseReply;
+import io.stackctl.wire.proto.OtherManagerMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,16 +109,49 @@ class ChecksTest {
         assertThat(managers(seen("m1", 0, 100, List.of(to(good))), 0)).isEmpty();
     }
 
+    @Test
+    void aDeniedCallIsDistinguishedFromABlockedConnection() throws DecodeException {
+        var peer = OtherManagerMessage.newBuilder().setNodeId("m2").setProblem("Permission denied");
+        assertThat(remedy(peer)).as("from an older manager").startsWith("m2 is running");
+        assertThat(remedy(peer.setDenied(false))).startsWith("start the daemon on m2");
+        assertThat(remedy(peer.setProblem("reworded").setDenied(true))).startsWith("m2 is running");
+    }
+
+    private static String remedy(OtherManagerMessage.Builder peer) throws DecodeException {
+        var diagnosis = Diagnosis.of(
+                DiagnoseReply.newBuilder().setNodeId("m1").addOthers(peer).build());
+        var nodes = new Responses.Nodes(List.of(), "m1", "m1", List.of(), List.of());
+        List<Finding> findings = new ManagerChecks(nodes, diagnosis, diagnosis).run();
+        return findings.stream()
+                .filter(finding -> finding.check().equals("way m1 to m2"))
+                .findFirst()
+                .orElseThrow()
+                .remedy();
+    }
+
+    @Test
+    void aForbiddenSettingIsShownApartFromItsRemedy() throws DecodeException {
+        var needs = new Permission(Permission.Kind.BIND, "/srv");
+        var violation = new Violation(Violation.SERVICES, "web", "volumes", "", needs);
+        var reply = DiagnoseReply.newBuilder().addViolations(violation.text()).build();
+        assertThat(DeployRoleChecks.of(Diagnosis.of(reply)))
+                .containsExactly(Finding.warn(
+                        "deploy role",
+                        "service web uses the host path /srv, which no deploy grant for its stack permits",
+                        "if that is not intended, change or remove the service; otherwise an admin can permit it"
+                                + " with --allow " + needs.text()));
+    }
+
     private static Diagnosis seen(String node, int ahead, long revision, List<Diagnosis.Peer> others) {
         return new Diagnosis(node, NOW.plusSeconds(ahead), revision, others, List.of());
     }
 
     private static Diagnosis.Peer to(Diagnosis reply) {
-        return new Diagnosis.Peer(reply.node(), "", NOW, NOW, Optional.of(reply));
+        return new Diagnosis.Peer(reply.node(), "", false, NOW, NOW, Optional.of(reply));
     }
 
     private static Diagnosis.Peer closed(String node, String problem) {
-        return new Diagnosis.Peer(node, problem, NOW, NOW, Optional.empty());
+        return new Diagnosis.Peer(node, problem, false, NOW, NOW, Optional.empty());
     }
 
     /** Checks the managers. The leader is m1, which was previously at revision {@code led}. */
