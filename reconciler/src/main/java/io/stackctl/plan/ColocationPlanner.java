@@ -50,7 +50,7 @@ final class ColocationPlanner {
 
     private static boolean mayDependOnOthers(PlannedService planned) {
         return Colocation.hasPeers(planned.spec())
-                || planned.spec().labels().containsKey(ProjectLifecycle.RESTART_WITH_LABEL);
+                || !ProjectLifecycle.restartTriggers(planned.spec()).isEmpty();
     }
 
     private static boolean dependsOnReplaced(PlanDraft draft, PlannedService planned) {

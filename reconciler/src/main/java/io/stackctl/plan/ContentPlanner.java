@@ -9,6 +9,7 @@ import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.project.SourceLabel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +107,7 @@ final class ContentPlanner {
     }
 
     private List<FieldChange> changedFiles(Declaration declared, ContentVersion before, ContentVersion after) {
-        var source = declared.labels().getOrDefault(ArchiveConfigs.SOURCE_LABEL, declared.name());
+        var source = SourceLabel.of(declared.labels()).map(SourceLabel::path).orElse(declared.name());
         return content(declared.name(), before)
                 .flatMap(old ->
                         content(declared.name(), after).map(updated -> ArchiveDiff.between(source, old, updated)))

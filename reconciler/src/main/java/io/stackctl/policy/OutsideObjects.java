@@ -15,7 +15,7 @@ import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
-import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.project.SourceLabel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -177,8 +177,7 @@ final class OutsideObjects {
             var pattern = NamePattern.of(name, spec);
             // Refuse a templated name for a volume that receives a project's files: the node writes them to the volume
             // with the literal, unexpanded name.
-            boolean ambiguous =
-                    volume.labels().containsKey(ArchiveConfigs.SOURCE_LABEL) && name.contains(HostAccess.PLACEHOLDER);
+            boolean ambiguous = SourceLabel.of(volume.labels()).isPresent() && name.contains(HostAccess.PLACEHOLDER);
             if (!ambiguous && ownership.ownsVolume(pattern, before)) {
                 declaredDrivers(pattern).forEach(driver -> found.addAll(HostAccess.of(spec.name(), volume, driver)));
             } else {

@@ -5,6 +5,7 @@ import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.StoredReference;
+import io.stackctl.spec.project.SourceLabel;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ public final class ArchiveConfigs {
     public static final int FORMAT = 7;
 
     /** The config label with the bind mount's source path, relative to the project directory. */
-    public static final String SOURCE_LABEL = "io.stackctl.source";
+    public static final String SOURCE_LABEL = SourceLabel.LABEL;
 
     /**
      * The {@link FileReference} mode of an archive that is mounted read-only. The files' own modes are in the archive.
@@ -110,7 +111,7 @@ public final class ArchiveConfigs {
 
     /** Whether the volume replaces a bind-mounted directory of the project. */
     public static boolean isProjectVolume(MountSpec.Volume volume) {
-        return volume.onNodeDisk() && volume.labels().containsKey(SOURCE_LABEL);
+        return volume.onNodeDisk() && SourceLabel.of(volume.labels()).isPresent();
     }
 
     public static List<MountSpec.Volume> projectVolumes(ContainerSpec container) {

@@ -5,13 +5,13 @@ import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The peers of a service: the other services of its stack that must run on the same node. A service label lists them,
@@ -36,23 +36,46 @@ public final class Colocation {
             "/usr/share/zoneinfo",
             "/var/lib/docker/containers");
 
+    /** The parsed {@link #LABEL}. Names are split on demand, because scheduling mostly needs only the kind. */
+    private record Setting(Kind kind, String text) {
+        private static final Setting ABSENT = new Setting(Kind.AUTOMATIC, "");
+
+        enum Kind {
+            AUTOMATIC,
+            OPTED_OUT,
+            LISTED
+        }
+
+        static Setting of(ServiceSpec spec) {
+            String text = spec.labels().get(LABEL);
+            if (text == null) {
+                return ABSENT;
+            }
+            return new Setting(text.isEmpty() ? Kind.OPTED_OUT : Kind.LISTED, text);
+        }
+
+        Stream<String> names() {
+            return Stream.of(text.split(",", -1)).map(String::strip).filter(name -> !name.isEmpty());
+        }
+    }
+
     private Colocation() {}
+
+    /** Whether a deploy may choose the service's peers. An empty label opts out. */
+    public static boolean isAutomatic(ServiceSpec spec) {
+        return Setting.of(spec).kind() == Setting.Kind.AUTOMATIC;
+    }
 
     /** Whether the service has peers. Cheaper than {@link #peers}. */
     public static boolean hasPeers(ServiceSpec spec) {
-        return !spec.labels().getOrDefault(LABEL, "").isEmpty()
+        return Setting.of(spec).kind() == Setting.Kind.LISTED
                 || !SharedNamespaces.of(spec).isEmpty();
     }
 
     /** The full names of the services that the label lists, and of those whose Linux namespaces this service joins. */
     public static SortedSet<String> peers(ServiceSpec spec) {
         var peers = SharedNamespaces.owners(spec);
-        Namespace.of(spec)
-                .ifPresent(stack -> Arrays.stream(
-                                spec.labels().getOrDefault(LABEL, "").split(",", -1))
-                        .map(String::strip)
-                        .filter(name -> !name.isEmpty())
-                        .forEach(name -> peers.add(stack + "_" + name)));
+        Namespace.of(spec).ifPresent(stack -> Setting.of(spec).names().forEach(name -> peers.add(stack + "_" + name)));
         peers.remove(spec.name());
         return peers;
     }

@@ -5,6 +5,8 @@ import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.StackSpec;
+import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -22,6 +24,24 @@ public final class ProjectLifecycle {
 
     private static final String SERVICE = "compose";
     private static final String ONE_SHOT = "compose-one-shot";
+
+    /** The parsed {@link #LABEL}. */
+    private enum Kind {
+        SWARM,
+        COMPOSE,
+        COMPOSE_ONE_SHOT;
+
+        static Kind of(ServiceSpec spec) {
+            if (spec.schedule().isPresent()) {
+                return SWARM;
+            }
+            return switch (spec.labels().get(LABEL)) {
+                case SERVICE -> COMPOSE;
+                case ONE_SHOT -> COMPOSE_ONE_SHOT;
+                case null, default -> SWARM;
+            };
+        }
+    }
 
     private ProjectLifecycle() {}
 
@@ -52,23 +72,29 @@ public final class ProjectLifecycle {
      * the label.
      */
     public static boolean applies(ServiceSpec spec) {
-        var mark = spec.labels().get(LABEL);
-        return (SERVICE.equals(mark) || ONE_SHOT.equals(mark))
-                && spec.schedule().isEmpty();
+        return Kind.of(spec) != Kind.SWARM;
     }
 
     /** Whether the service's rollout lasts until its tasks have completed, because other services wait for that. */
     public static boolean isOneShot(ServiceSpec spec) {
-        return applies(spec) && ONE_SHOT.equals(spec.labels().get(LABEL));
+        return Kind.of(spec) == Kind.COMPOSE_ONE_SHOT;
     }
 
     /** Whether a deploy that replaces the tasks of {@code dependency} must replace those of {@code spec} too. */
     public static boolean restartsWith(ServiceSpec spec, ServiceSpec dependency) {
-        var names = spec.labels().get(RESTART_WITH_LABEL);
-        return names != null
-                && Namespace.of(spec).stream()
-                        .flatMap(stack -> Stream.of(names.split(",", -1)).map(name -> stack + "_" + name))
-                        .anyMatch(dependency.name()::equals);
+        return restartTriggers(spec).contains(dependency.name());
+    }
+
+    /** The full names of the services that {@link #RESTART_WITH_LABEL} lists. Empty outside a stack. */
+    public static List<String> restartTriggers(ServiceSpec spec) {
+        String names = spec.labels().get(RESTART_WITH_LABEL);
+        Optional<String> stack = Namespace.of(spec);
+        if (names == null || stack.isEmpty()) {
+            return List.of();
+        }
+        return Stream.of(names.split(",", -1))
+                .map(name -> stack.get() + "_" + name)
+                .toList();
     }
 
     /**

@@ -4,6 +4,7 @@ import io.stackctl.spec.FileReference;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.project.SourceLabel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,8 @@ public record DeployedBinds(
                 all.add(path);
             }
         }
-        volumes.forEach((volume, labels) -> Optional.ofNullable(labels.get(ArchiveConfigs.SOURCE_LABEL))
+        volumes.forEach((volume, labels) -> SourceLabel.of(labels)
+                .map(SourceLabel::path)
                 .or(() -> names.path(volume))
                 .ifPresent(all::add));
         var mounted = mountedWithoutSubpath();
@@ -53,7 +55,7 @@ public record DeployedBinds(
     }
 
     private static String source(MountSpec.Volume mount) {
-        return mount.labels().getOrDefault(ArchiveConfigs.SOURCE_LABEL, "");
+        return SourceLabel.of(mount.labels()).map(SourceLabel::path).orElse("");
     }
 
     private Stream<MountSpec.Volume> mounts() {

@@ -48,8 +48,7 @@ final class HostSharing {
     private HostSharing(StackSpec stack) {
         this.stack = stack;
         this.candidates = stack.services().stream()
-                .filter(service ->
-                        !service.mode().onEachNode() && !service.labels().containsKey(Colocation.LABEL))
+                .filter(service -> !service.mode().onEachNode() && Colocation.isAutomatic(service))
                 .toList();
     }
 
