@@ -24,10 +24,7 @@ class MessageTextTest {
             // This reads the JDK's messages.
             "WebClient",
             // This omits details that the message already contains.
-            "ErrorReport",
-            // These split a message into the problem and its remedy.
-            "ConditionChecks",
-            "VolumeChecks");
+            "ErrorReport");
 
     @Test
     void onlyTheListedClassesInspectMessages() throws IOException {

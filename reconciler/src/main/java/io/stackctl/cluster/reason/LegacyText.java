@@ -31,6 +31,7 @@ public final class LegacyText {
     private static final Pattern UNRESOLVED_IMAGE =
             Pattern.compile("(?s)cannot resolve the digest of image (\\S+) for .*?: (.*)");
     private static final String HELD_BACK = "held back by ";
+    private static final String REMEDY_SEPARATOR = "; ";
 
     private LegacyText() {}
 
@@ -114,6 +115,24 @@ public final class LegacyText {
             case "behind: its names and ports do not follow the cluster, and deploys wait for it" -> SyncState.AWAITED;
             default -> SyncState.IN_SYNC;
         };
+    }
+
+    /** Decodes the message of a node condition. Its remedy may contain semicolons. */
+    public static Advice nodeCondition(String message) {
+        return advice(message, message.indexOf(REMEDY_SEPARATOR));
+    }
+
+    /** Decodes why a task waits for a volume. Its problem may contain semicolons. */
+    public static Advice volumeWait(String explanation) {
+        return advice(explanation, explanation.lastIndexOf(REMEDY_SEPARATOR));
+    }
+
+    private static Advice advice(String text, int separator) {
+        if (separator < 0) {
+            return new Advice(text, Optional.empty());
+        }
+        return new Advice(
+                text.substring(0, separator), Optional.of(text.substring(separator + REMEDY_SEPARATOR.length())));
     }
 
     /** Whether an error says that a service was changed concurrently. */

@@ -1,6 +1,8 @@
 package io.stackctl.cli.commands.doctor;
 
 import io.stackctl.cli.client.Responses;
+import io.stackctl.cluster.reason.Advice;
+import io.stackctl.cluster.reason.LegacyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +31,8 @@ public final class VolumeChecks {
                                     .add(service.name())));
         }
         var findings = new ArrayList<Finding>();
-        waiting.forEach((reason, services) -> findings.add(waitFinding(String.join(", ", services), reason)));
+        waiting.forEach((reason, services) ->
+                findings.add(waitFinding(String.join(", ", services), LegacyText.volumeWait(reason))));
         if (failover.orElse(false)) {
             findings.add(Finding.warn(
                     CHECK,
@@ -39,17 +42,15 @@ public final class VolumeChecks {
         return findings;
     }
 
-    /**
-     * A reason ends with its remedy, after a semicolon. A reason without a remedy means that a volume transfer is in
-     * progress.
-     */
-    private static Finding waitFinding(String services, String reason) {
-        int remedy = reason.lastIndexOf("; ");
-        return remedy < 0
-                ? Finding.warn(CHECK, services + " cannot start: " + reason, "wait until the transfer has finished")
-                : Finding.fail(
-                        CHECK,
-                        services + " cannot be placed: " + reason.substring(0, remedy),
-                        reason.substring(remedy + 2));
+    /** A wait without a remedy means that a volume transfer is in progress. */
+    private static Finding waitFinding(String services, Advice advice) {
+        if (advice.remedy().isEmpty()) {
+            return Finding.warn(
+                    CHECK, services + " cannot start: " + advice.problem(), "wait until the transfer has finished");
+        }
+        return Finding.fail(
+                CHECK,
+                services + " cannot be placed: " + advice.problem(),
+                advice.remedy().get());
     }
 }
