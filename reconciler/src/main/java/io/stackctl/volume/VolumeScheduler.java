@@ -119,14 +119,14 @@ public final class VolumeScheduler {
         var allowed = allowed(state, spec, slot);
         var blocker = transferReason(state, spec, slot, allowed).or(() -> limitReason(state, spec, slot));
         if (blocker.isPresent()) {
-            return new Decision.Waiting(new WaitReason.Volume(blocker.get()));
+            return new Decision.Waiting(blocker.get());
         }
         var group = groups.of(state, currentSpec(state, key));
         var groupNodes =
                 group.map(located -> groups.nodes(loads, located)).flatMap(nodes -> allowedByVolumes(nodes, allowed));
         if (groupNodes.isPresent()) {
             var chosen = Scheduler.placeOne(
-                            loads, key, id -> groupNodes.get().contains(id) && !hasOldCopy(state, spec, slot, id))
+                            loads, key, id -> groupNodes.get().contains(id) && !hasWrongCopy(state, spec, slot, id))
                     .or(() -> Scheduler.placeOne(
                             loads, key, id -> groupNodes.get().contains(id)));
             if (chosen.isPresent()) {
@@ -140,7 +140,7 @@ public final class VolumeScheduler {
         }
         var node = switch (allowed) {
             case VolumeAffinity.Nodes.Any _ ->
-                Scheduler.placeOne(loads, key, id -> matchesSlot(slot, id) && !hasOldCopy(state, spec, slot, id))
+                Scheduler.placeOne(loads, key, id -> matchesSlot(slot, id) && !hasWrongCopy(state, spec, slot, id))
                         .or(() -> Scheduler.placeOne(loads, key, id -> matchesSlot(slot, id)));
             case VolumeAffinity.Nodes.Preferred(var nodes) ->
                 Scheduler.placeOne(loads, key, id -> nodes.contains(id))
@@ -167,13 +167,23 @@ public final class VolumeScheduler {
     }
 
     /**
-     * Whether the node has an outdated copy of one of the slot's volumes. A task that should start with an empty volume
-     * avoids such nodes.
+     * Whether the node would give the task other data than intended: an outdated copy, shared storage in place of a
+     * local volume, or a local volume in place of shared storage. A task that has a choice avoids such nodes.
      */
-    private boolean hasOldCopy(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
-        return VolumeRecords.pinningMounts(state, index, spec, slot).stream()
-                .flatMap(mount -> state.volumes().get(mount.name()).stream())
-                .anyMatch(volume -> volume.copies().containsKey(node) && !volume.isOn(node));
+    private boolean hasWrongCopy(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
+        for (VolumeMount mount : VolumeRecords.recordableMounts(state, index, spec, slot)) {
+            LocalVolume volume = VolumeRecords.volume(state, mount);
+            boolean local = index.sharedStorage().isLocalOn(volume, node);
+            boolean outdated = volume.copies().containsKey(node) && !volume.isOn(node);
+            if (index.sharedStorage().isShared(volume)) {
+                if (local && !mount.readOnly()) {
+                    return true;
+                }
+            } else if (outdated || !local) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean matchesSlot(Slot slot, NodeId node) {
@@ -204,21 +214,30 @@ public final class VolumeScheduler {
      * Why the task must wait for a volume transfer or restore; empty if it need not. Only tasks that could be placed on
      * the source or target node wait.
      */
-    private static Optional<String> transferReason(
+    private static Optional<WaitReason> transferReason(
             ClusterState state, ServiceSpec spec, Slot slot, VolumeAffinity.Nodes allowed) {
         for (var mount : VolumeMount.of(spec, slot)) {
             var volume = state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
             for (var restore : volume.restores()) {
                 if (mayUse(node -> volume.blocks(restore, node), slot, allowed)) {
-                    return Optional.of(VolumeReasons.restoreInProgress(mount.name(), restore));
+                    return Optional.of(restoreReason(mount.name(), restore));
                 }
             }
             var transfer = volume.transfer();
             if (transfer.isPresent() && mayUse(transfer.get()::involves, slot, allowed)) {
-                return Optional.of(VolumeReasons.transferInProgress(state, mount.name(), transfer.get()));
+                return Optional.of(
+                        new WaitReason.Volume(VolumeReasons.transferInProgress(state, mount.name(), transfer.get())));
             }
         }
         return Optional.empty();
+    }
+
+    /** A restore without a snapshot never runs. It only holds the volume until a user abandons the data. */
+    private static WaitReason restoreReason(String volume, LocalVolume.Restore restore) {
+        String explanation = VolumeReasons.restoreInProgress(volume, restore);
+        return restore.snapshot().isEmpty()
+                ? new WaitReason.Volume(explanation)
+                : new WaitReason.Restore(volume, explanation);
     }
 
     private static boolean mayUse(Predicate<NodeId> involved, Slot slot, VolumeAffinity.Nodes allowed) {
@@ -229,13 +248,13 @@ public final class VolumeScheduler {
                 || nodes.stream().anyMatch(involved);
     }
 
-    private Optional<String> limitReason(ClusterState state, ServiceSpec spec, Slot slot) {
+    private Optional<WaitReason> limitReason(ClusterState state, ServiceSpec spec, Slot slot) {
         if (state.volumes().size() < Limits.VOLUMES) {
             return Optional.empty();
         }
         return VolumeRecords.pinningMounts(state, index, spec, slot).stream()
                 .filter(mount -> !state.volumes().contains(mount.name()))
                 .findFirst()
-                .map(mount -> VolumeReasons.limitReached(mount.name()));
+                .map(mount -> new WaitReason.Volume(VolumeReasons.limitReached(mount.name())));
     }
 }

@@ -24,13 +24,7 @@ class MessageTextTest {
             // This reads the JDK's messages.
             "WebClient",
             // This omits details that the message already contains.
-            "ErrorReport",
-            // These split a message into the problem and its remedy.
-            "ConditionChecks",
-            "DeployRoleChecks",
-            "VolumeChecks",
-            // This recognizes its own restore by the text that VolumeReasons renders for it.
-            "RestoreRunner");
+            "ErrorReport");
 
     @Test
     void onlyTheListedClassesInspectMessages() throws IOException {

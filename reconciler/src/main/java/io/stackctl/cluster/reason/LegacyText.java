@@ -31,6 +31,7 @@ public final class LegacyText {
     private static final Pattern UNRESOLVED_IMAGE =
             Pattern.compile("(?s)cannot resolve the digest of image (\\S+) for .*?: (.*)");
     private static final String HELD_BACK = "held back by ";
+    private static final String REMEDY_SEPARATOR = "; ";
 
     private LegacyText() {}
 
@@ -116,6 +117,24 @@ public final class LegacyText {
         };
     }
 
+    /** Decodes the message of a node condition. Its remedy may contain semicolons. */
+    public static Advice nodeCondition(String message) {
+        return advice(message, message.indexOf(REMEDY_SEPARATOR));
+    }
+
+    /** Decodes why a task waits for a volume. Its problem may contain semicolons. */
+    public static Advice volumeWait(String explanation) {
+        return advice(explanation, explanation.lastIndexOf(REMEDY_SEPARATOR));
+    }
+
+    private static Advice advice(String text, int separator) {
+        if (separator < 0) {
+            return new Advice(text, Optional.empty());
+        }
+        return new Advice(
+                text.substring(0, separator), Optional.of(text.substring(separator + REMEDY_SEPARATOR.length())));
+    }
+
     /** Whether an error says that a service was changed concurrently. */
     public static boolean isOutOfSequence(String error) {
         return error.startsWith("update out of sequence");
@@ -129,6 +148,16 @@ public final class LegacyText {
     /** Whether an error about an existing object concerns a service. */
     public static boolean isAboutExistingService(String error) {
         return error.startsWith("service ");
+    }
+
+    /** Whether a manager's problem with a peer says that the peer denied the call. */
+    public static boolean isPermissionDenied(String problem) {
+        return problem.startsWith("Permission denied");
+    }
+
+    /** Splits a violation of the deploy role into the setting and its remedy. A truncated one may lack the remedy. */
+    public static List<String> violationParts(String violation) {
+        return List.of(violation.split("; (?=an admin can)", 2));
     }
 
     /** Whether an error says that the calling node is not a manager. */
