@@ -88,7 +88,8 @@ final class VolumeRecords {
         var claim = claim(spec, slot);
         for (var mount : recordableMounts(state, index, spec, slot)) {
             var before = volume(state, mount);
-            if (index.sharedStorage().isShared(before) && !writesLocalCopy(index, spec, mount, before, node)) {
+            if (index.sharedStorage().isShared(before)
+                    && !writesOnlyCopyInUse(state, index, spec, mount, before, node)) {
                 continue;
             }
             boolean recorded = before.isOn(node)
@@ -96,9 +97,13 @@ final class VolumeRecords {
             if (recorded || (mount.readOnly() && !restrictsPlacement(before, index))) {
                 continue;
             }
-            var after = before.with(node, Copy.CURRENT);
+            boolean sharedHere =
+                    index.sharedStorage().nodesReporting(mount.name()).contains(node);
+            var after = sharedHere ? before : before.with(node, Copy.CURRENT);
             if (!VolumeMount.isOneOff(spec)) {
-                after = withoutUnusedClaims(state, index, after, spec, node).with(claim, node);
+                after = sharedHere
+                        ? after.without(claim)
+                        : withoutUnusedClaims(state, index, after, spec, node).with(claim, node);
             }
             for (var other : before.nodes()) {
                 boolean vacated = before.claims().get(claim).equals(Optional.of(other)) || failsOver(state, other);
@@ -106,20 +111,32 @@ final class VolumeRecords {
                     after = after.retiredOn(other);
                 }
             }
-            changed.add(after);
+            if (!after.equals(before)) {
+                changed.add(after);
+            }
         }
         return changed;
     }
 
     /**
-     * Whether a replica writes to its node's disk although the name is shared storage elsewhere. A job does not count,
-     * because its stray copy would draw the replicas away from the shared data.
+     * Whether a replica writes to its node's disk, and constraints keep all of the volume's services off the shared
+     * storage of that name. Recording any other copy would draw tasks away from the shared data.
      */
-    private static boolean writesLocalCopy(
-            VolumeIndex index, ServiceSpec spec, VolumeMount mount, LocalVolume volume, NodeId node) {
-        return !mount.readOnly()
-                && !VolumeMount.isOneOff(spec)
-                && index.sharedStorage().isLocalOn(volume, node);
+    private static boolean writesOnlyCopyInUse(
+            ClusterState state,
+            VolumeIndex index,
+            ServiceSpec spec,
+            VolumeMount mount,
+            LocalVolume volume,
+            NodeId node) {
+        if (mount.readOnly()
+                || VolumeMount.isOneOff(spec)
+                || !index.sharedStorage().isLocalOn(volume, node)) {
+            return false;
+        }
+        var sharedUse = new SharedStorageUse(state, index, volume);
+        return !sharedUse.isPossibleFor(spec)
+                && index.users().pinnedUsers(volume.name()).noneMatch(user -> sharedUse.isPossibleFor(user.spec()));
     }
 
     /**

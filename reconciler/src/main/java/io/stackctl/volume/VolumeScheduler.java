@@ -117,7 +117,9 @@ public final class VolumeScheduler {
     public Decision place(ClusterState state, NodeLoads loads, SpecKey key, Slot slot) {
         var spec = state.spec(key);
         var allowed = allowed(state, spec, slot);
-        var blocker = transferReason(state, spec, slot, allowed).or(() -> limitReason(state, spec, slot));
+        var blocker = transferReason(state, spec, slot, allowed)
+                .or(() -> limitReason(state, spec, slot))
+                .or(() -> staleCopyReason(state, spec, slot));
         if (blocker.isPresent()) {
             return new Decision.Waiting(blocker.get());
         }
@@ -143,7 +145,11 @@ public final class VolumeScheduler {
                 Scheduler.placeOne(loads, key, id -> matchesSlot(slot, id) && !hasWrongCopy(state, spec, slot, id))
                         .or(() -> Scheduler.placeOne(loads, key, id -> matchesSlot(slot, id)));
             case VolumeAffinity.Nodes.Preferred(var nodes) ->
-                Scheduler.placeOne(loads, key, id -> nodes.contains(id))
+                Scheduler.placeOne(loads, key, id -> nodes.contains(id) && !hasWrongCopy(state, spec, slot, id))
+                        .or(() -> Scheduler.placeOne(
+                                loads, key, id -> nodes.contains(id) && !hasWrongStorage(state, spec, slot, id)))
+                        .or(() -> Scheduler.placeOne(loads, key, id -> !hasWrongCopy(state, spec, slot, id)))
+                        .or(() -> Scheduler.placeOne(loads, key, id -> nodes.contains(id)))
                         .or(() -> Scheduler.placeOne(loads, key, _ -> true));
             case VolumeAffinity.Nodes.Only(var nodes, var _) ->
                 Scheduler.placeOne(loads, key, id -> nodes.contains(id));
@@ -171,15 +177,18 @@ public final class VolumeScheduler {
      * local volume, or a local volume in place of shared storage. A task that has a choice avoids such nodes.
      */
     private boolean hasWrongCopy(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
+        return hasWrongStorage(state, spec, slot, node)
+                || VolumeRecords.pinningMounts(state, index, spec, slot).stream()
+                        .map(mount -> VolumeRecords.volume(state, mount))
+                        .anyMatch(volume -> volume.copies().containsKey(node) && !volume.isOn(node));
+    }
+
+    private boolean hasWrongStorage(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
         for (VolumeMount mount : VolumeRecords.recordableMounts(state, index, spec, slot)) {
             LocalVolume volume = VolumeRecords.volume(state, mount);
             boolean local = index.sharedStorage().isLocalOn(volume, node);
-            boolean outdated = volume.copies().containsKey(node) && !volume.isOn(node);
-            if (index.sharedStorage().isShared(volume)) {
-                if (local && !mount.readOnly()) {
-                    return true;
-                }
-            } else if (outdated || !local) {
+            boolean wrong = index.sharedStorage().isShared(volume) ? local && !mount.readOnly() : !local;
+            if (wrong) {
                 return true;
             }
         }
@@ -246,6 +255,14 @@ public final class VolumeScheduler {
         }
         return !(allowed instanceof VolumeAffinity.Nodes.Only(var nodes, var _))
                 || nodes.stream().anyMatch(involved);
+    }
+
+    private Optional<WaitReason> staleCopyReason(ClusterState state, ServiceSpec spec, Slot slot) {
+        return VolumeRecords.pinningMounts(state, index, spec, slot).stream()
+                .map(mount -> new SharedStorageUse(state, index, VolumeRecords.volume(state, mount)))
+                .flatMap(use -> use.waitReason(spec, slot).stream())
+                .<WaitReason>map(WaitReason.Volume::new)
+                .findFirst();
     }
 
     private Optional<WaitReason> limitReason(ClusterState state, ServiceSpec spec, Slot slot) {

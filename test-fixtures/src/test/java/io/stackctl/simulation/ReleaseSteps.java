@@ -52,6 +52,7 @@ final class ReleaseSteps {
             case "secret" -> service.ownSecret = true;
             case "externals" -> service.externals = true;
             case "volume" -> service.volumes.add(option[1]);
+            case "external" -> service.external.add(option[1]);
             case "read-only" -> service.readOnly = true;
             case "project" -> service.project = true;
             case "node" -> service.node = option[1];

@@ -26,6 +26,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where tasks with node-local volumes run, on three nodes. {@link DataStays} checks every placement as well. */
 class VolumePlacementTest {
@@ -216,6 +218,81 @@ class VolumePlacementTest {
     }
 
     @Test
+    void aStrayReplicaDoesNotDrawOthersOffSharedStorage() {
+        dropLocalDataInvariants();
+        reportAsShared("n0", "n1");
+        var web = "web good:1 replicas=3 volume=data reserves";
+        steps.deploy(web);
+        steps.deploy(web, "report good:2 replicas=1 JOB volume=data");
+
+        assertThat(nodes("web")).contains("n2");
+        assertThat(nodes("report")).hasSize(1).doesNotContain("n2");
+        assertThat(steps.world.state.volumes().isEmpty()).isTrue();
+    }
+
+    @Test
+    void aReplicaOnSharedStorageGetsNoClaim() {
+        dropLocalDataInvariants();
+        steps.deploy("db good:1 replicas=1 volume=data reserves");
+        reportAsShared("n1", "n2");
+        steps.deploy("db good:1 replicas=3 volume=data reserves");
+
+        assertThat(nodes("db")).containsExactlyInAnyOrder("n0", "n1", "n2");
+        assertThat(volume("a_data").claims().values()).containsExactly(new NodeId("n0"));
+    }
+
+    @Test
+    void aReplicaThatRunsOnSharedStorageRetiresItsStaleCopy() {
+        deployOnSharedStorage();
+        recordStaleCopy("n0");
+        steps.deploy("db good:2 replicas=1 volume=data");
+
+        assertThat(nodes("db")).hasSize(1).doesNotContain("n0");
+        assertThat(volume("a_data").copies()).isEqualTo(Map.of(new NodeId("n0"), LocalVolume.Copy.RETIRED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n0", "removed"})
+    void aServiceThatLastUsedSharedStorageWaitsUntilItsStaleCopyIsForgotten(String node) {
+        startWithStaleCopy(node);
+        steps.accepted(new OperatorCommand.ForgetVolume("a_data"));
+        steps.scenario.comesToRest();
+
+        assertThat(nodes("db")).hasSize(1).doesNotContain("n0");
+    }
+
+    @Test
+    void aConstraintChoosesTheLocalCopyOverSharedStorageThatWasUsedLast() {
+        startWithStaleCopy("n0");
+        steps.deploy("db good:1 replicas=1 volume=data external=data node=n0");
+
+        assertThat(nodes("db")).containsExactly("n0");
+    }
+
+    @Test
+    void aScheduledJobThatLastUsedSharedStorageDoesNotRunOnAStaleCopy() {
+        dropLocalDataInvariants();
+        reportAsShared("n1", "n2");
+        steps.deploy("report good:1 SCHEDULED volume=data");
+        steps.accepted(new OperatorCommand.Wait(130_000));
+        steps.world.leader.request(new Change.PutVolume(staleCopy("n0")));
+        steps.accepted(new OperatorCommand.Wait(600_000));
+
+        assertThat(nodes("report")).doesNotContain("n0");
+        assertThat(waits()).singleElement().asString().contains("newer data in shared storage");
+        steps.accepted(new OperatorCommand.ForgetVolume("a_data"));
+    }
+
+    @Test
+    void aPreferredNodeWithoutTheSharedStorageIsAvoided() {
+        dropLocalDataInvariants();
+        reportAsShared("n2");
+        steps.deploy("app good:1 replicas=1 volume=data volume=logs", "tail good:2 replicas=0 volume=logs node=n0");
+
+        assertThat(nodes("app")).containsExactly("n2");
+    }
+
+    @Test
     void startFirstIsReportedAsTwoWriters() {
         assertThat(plan("db good:1 replicas=1 volume=data start-first").warnings())
                 .singleElement()
@@ -386,6 +463,36 @@ class VolumePlacementTest {
         assertThat(nodes("db")).containsExactly("n0");
         assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n0"));
         steps.refused(new OperatorCommand.ForgetVolume("a_data"));
+    }
+
+    private void deployOnSharedStorage() {
+        dropLocalDataInvariants();
+        reportAsShared("n1", "n2");
+        steps.deploy("db good:1 replicas=1 volume=data external=data");
+    }
+
+    /** The record that 1.0.0 kept, and ignored, after a switch to shared storage. */
+    private static LocalVolume staleCopy(String node) {
+        return LocalVolume.named("a_data")
+                .with(new NodeId(node), LocalVolume.Copy.CURRENT)
+                .with(new LocalVolume.Claim("a_db", 1), new NodeId(node));
+    }
+
+    private void recordStaleCopy(String node) {
+        steps.world.leader.request(new Change.PutVolume(staleCopy(node)));
+        steps.scenario.comesToRest();
+    }
+
+    private void startWithStaleCopy(String node) {
+        deployOnSharedStorage();
+        steps.accepted(new OperatorCommand.Operate(Operation.STOP, "a", "db"));
+        steps.scenario.comesToRest();
+        recordStaleCopy(node);
+        steps.accepted(new OperatorCommand.Operate(Operation.START, "a", "db"));
+        steps.accepted(new OperatorCommand.Wait(15_000));
+
+        assertThat(nodes("db")).isEmpty();
+        assertThat(waits()).singleElement().asString().contains("newer data in shared storage", "volume forget a_data");
     }
 
     private void reportAsShared(String... nodes) {
