@@ -29,7 +29,7 @@ final class BindWarnings {
      * @param shortSyntax whether Compose would create a missing source
      */
     static void check(String source, boolean shortSyntax, Span span, Context context) {
-        if (context.reading() == Reading.PEER
+        if (context.reading() == Reading.DOCKER_STACK
                 || context.reading() == Reading.PROJECT
                 || PathNames.isAbsoluteOnWindows(source)) {
             return;

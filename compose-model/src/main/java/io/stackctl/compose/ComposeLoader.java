@@ -83,11 +83,11 @@ public final class ComposeLoader {
                 .flatMap(name -> Arrays.stream(name.split(",", -1)))
                 .toList();
         if (fileNames.isEmpty()) {
-            diagnostics.add(Diagnostic.nowhere(Code.NO_COMPOSE_FILE, "no compose file specified")
+            diagnostics.add(Diagnostic.withoutPosition(Code.NO_COMPOSE_FILE, "no compose file specified")
                     .withLabel("specify a file with `-c docker-compose.yml`"));
         }
         if (fileNames.stream().filter(Files.STANDARD_INPUT::equals).count() > 1) {
-            diagnostics.add(Diagnostic.nowhere(Code.UNREADABLE_FILE, "standard input can be read only once")
+            diagnostics.add(Diagnostic.withoutPosition(Code.UNREADABLE_FILE, "standard input can be read only once")
                     .withLabel("specify `-` only once"));
         }
         Composition composition = new Composition(files, reading, interpolate, diagnostics);

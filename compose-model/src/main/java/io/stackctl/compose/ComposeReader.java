@@ -30,7 +30,8 @@ final class ComposeReader {
     Optional<VersionedFile> read(int ordinal, String name, String path) {
         return switch (files.read(path)) {
             case Files.Content.Failed(var reason) -> {
-                diagnostics.add(Diagnostic.nowhere(Code.UNREADABLE_FILE, "cannot read `" + name + "`: " + reason));
+                diagnostics.add(
+                        Diagnostic.withoutPosition(Code.UNREADABLE_FILE, "cannot read `" + name + "`: " + reason));
                 yield Optional.empty();
             }
             case Files.Content.Found found -> {
@@ -70,7 +71,7 @@ final class ComposeReader {
                             .withLabel("write \"" + written + "\" in quotes"));
             return Optional.of(ComposeVersion.LATEST);
         }
-        if (reading != Reading.PEER && isVersionTwo(root)) {
+        if (reading != Reading.DOCKER_STACK && isVersionTwo(root)) {
             return Optional.of(ComposeVersion.LATEST);
         }
         Optional<ComposeVersion> parsed = ComposeVersion.parse(text);

@@ -104,7 +104,7 @@ final class Composition {
     Optional<NormalizedFile> read(
             String name, String path, String directory, Environment environment, Interpolator interpolator) {
         if (filesRead >= Limits.MAX_FILES) {
-            diagnostics.add(Diagnostic.nowhere(
+            diagnostics.add(Diagnostic.withoutPosition(
                     Code.UNREADABLE_FILE, "more than " + Limits.MAX_FILES + " compose files, counting included files"));
             complete = false;
             return Optional.empty();
@@ -114,7 +114,7 @@ final class Composition {
             complete = false;
             return Optional.empty();
         }
-        Yaml.Mapping root = reading != Reading.PEER
+        Yaml.Mapping root = reading != Reading.DOCKER_STACK
                 ? file.get().tags().pruneReset(file.get().root())
                 : file.get().root();
         // For a project, drop `version` before validation: docker compose ignores it, whatever its type.
@@ -123,7 +123,8 @@ final class Composition {
         Yaml.Mapping interpolated = interpolate ? (Yaml.Mapping) interpolator.interpolate(allowed) : allowed;
         if (reading == Reading.PROJECT) {
             interpolated = (Yaml.Mapping) Interpolator.convertLiterals(interpolated, _ -> true);
-        } else if (reading != Reading.PEER && !file.get().tags().override().isEmpty()) {
+        } else if (reading != Reading.DOCKER_STACK
+                && !file.get().tags().override().isEmpty()) {
             // YAML reads a tagged scalar, such as `!override 3`, as a string, so convert it to the type that its key
             // requires.
             var tagged = new HashSet<>(file.get().tags().override());
@@ -149,7 +150,7 @@ final class Composition {
      * which ignores them.
      */
     MergeTags tags(NormalizedFile normalizedFile) {
-        return normalizedFile.context().reading() != Reading.PEER
+        return normalizedFile.context().reading() != Reading.DOCKER_STACK
                 ? normalizedFile.file().tags()
                 : MergeTags.NONE;
     }

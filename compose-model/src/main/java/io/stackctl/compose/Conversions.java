@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Converts interpolated strings to numbers or booleans where the key requires it. The rule list is Docker's; {@link
- * Reading#OURS} also converts every other field whose schema allows a number or boolean but not a string.
+ * Reading#STACKCTL} also converts every other field whose schema allows a number or boolean but not a string.
  */
 final class Conversions {
     private static final List<Rule> RULES = withNumberOptions(
@@ -105,7 +105,7 @@ final class Conversions {
         // published port.
         Optional<Kind> kind = dockerKind(path)
                 .filter(_ -> reading != Reading.PROJECT)
-                .or(() -> reading != Reading.PEER ? schemaKind(path) : Optional.empty());
+                .or(() -> reading != Reading.DOCKER_STACK ? schemaKind(path) : Optional.empty());
         if (kind.isEmpty()) {
             return new Converted(scalar);
         }

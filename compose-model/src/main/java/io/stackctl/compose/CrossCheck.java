@@ -48,7 +48,7 @@ final class CrossCheck {
             new DeployCheck(service, reading, diagnostics).check();
             service.build().ifPresent(build -> new BuildCheck(file, diagnostics).check(service, build));
         });
-        if (reading != Reading.PEER) {
+        if (reading != Reading.DOCKER_STACK) {
             file.networks().values().forEach(this::checkSubnets);
             new DependencyCheck(file, diagnostics).check();
             BackupExtension.check(file, diagnostics);
@@ -126,7 +126,7 @@ final class CrossCheck {
     private void checkContents(String kind, SortedMap<String, FileObject> objects, int limit) {
         for (FileObject object : objects.values()) {
             object.driver()
-                    .filter(_ -> reading != Reading.PEER)
+                    .filter(_ -> reading != Reading.DOCKER_STACK)
                     .ifPresent(driver -> diagnostics.add(
                             Diagnostic.at(driver.span(), Code.FORBIDDEN_KEY, kind + " drivers are not supported")
                                     .withLabel("use `file`, or `external: true`")));
@@ -154,7 +154,7 @@ final class CrossCheck {
 
     private void checkTemplateDriver(FileObject object) {
         object.templateDriver()
-                .filter(driver -> reading != Reading.PEER && !driver.equals(ContentVersion.GOLANG))
+                .filter(driver -> reading != Reading.DOCKER_STACK && !driver.equals(ContentVersion.GOLANG))
                 .ifPresent(driver -> diagnostics.add(
                         Diagnostic.at(object.span(), Code.INVALID_VALUE, "unknown template driver `" + driver + "`")
                                 .withLabel("use `template_driver: golang`")));
@@ -162,7 +162,7 @@ final class CrossCheck {
 
     private void checkContent(String kind, FileObject object, Span span, byte[] content, int limit) {
         checkSize(kind, object, span, content.length, limit);
-        if (reading != Reading.PEER && object.templateDriver().isPresent()) {
+        if (reading != Reading.DOCKER_STACK && object.templateDriver().isPresent()) {
             GoTemplate.mistakeInFile(new String(content, StandardCharsets.UTF_8))
                     .ifPresent(error -> diagnostics.add(Diagnostic.at(
                                     span,
@@ -175,7 +175,7 @@ final class CrossCheck {
     }
 
     private void checkSize(String kind, FileObject object, Span span, int size, int limit) {
-        if (reading != Reading.PEER && (size == 0 || size >= limit)) {
+        if (reading != Reading.DOCKER_STACK && (size == 0 || size >= limit)) {
             diagnostics.add(Diagnostic.at(
                             span, Code.INVALID_CONTENT_SIZE, kind + " `" + object.key() + "` has " + size + " bytes")
                     .withLabel("the size must be 1 to " + (limit - 1) + " bytes"));

@@ -66,7 +66,7 @@ final class DeployCheck {
             requireNonNegative("delay", policy.delay());
             requireNonNegative("window", policy.window());
         });
-        if (reading != Reading.PEER) {
+        if (reading != Reading.DOCKER_STACK) {
             checkManagerRules();
         }
     }
@@ -156,7 +156,7 @@ final class DeployCheck {
         requireNonNegative("delay", rollout.delay());
         requireNonNegative("monitor", rollout.monitor());
         rollout.maxFailureRatio()
-                .filter(ratio -> reading != Reading.PEER && (ratio.value() < 0 || ratio.value() > 1))
+                .filter(ratio -> reading != Reading.DOCKER_STACK && (ratio.value() < 0 || ratio.value() > 1))
                 .ifPresent(ratio -> report(
                         ratio.span(),
                         Code.INVALID_NUMBER,
@@ -173,7 +173,7 @@ final class DeployCheck {
                         Code.INVALID_RESOURCES,
                         "`" + cpus.value() + "` is not a valid number of CPUs",
                         "for example, `0.5`");
-            } else if (reading != Reading.PEER
+            } else if (reading != Reading.DOCKER_STACK
                     && number.get().signum() != 0
                     && number.get().compareTo(new BigDecimal("0.001")) < 0) {
                 report(cpus.span(), Code.INVALID_RESOURCES, "`cpus` must be at least 0.001", "increase the value");
@@ -181,7 +181,7 @@ final class DeployCheck {
         });
         resources
                 .memory()
-                .filter(memory -> reading != Reading.PEER && memory.value() < MIN_MEMORY)
+                .filter(memory -> reading != Reading.DOCKER_STACK && memory.value() < MIN_MEMORY)
                 .ifPresent(memory -> report(
                         memory.span(),
                         Code.INVALID_RESOURCES,
@@ -226,7 +226,7 @@ final class DeployCheck {
                         "`endpoint_mode: dnsrr` cannot publish a port in ingress mode",
                         "add `mode: host`, or use vip");
             }
-            port.park().ifPresent(time -> checkConnectionHoldTime(port, time));
+            port.parkTimeout().ifPresent(time -> checkConnectionHoldTime(port, time));
             requireOneOf(PortNormalizer.PROXY_PROTOCOL, port.proxyProtocol(), PROXY_PROTOCOLS);
             port.proxyProtocol().ifPresent(setting -> requireIngressTcp(port, PortNormalizer.PUBLISH, setting.span()));
             long number = port.published().orElse(0L);
@@ -241,11 +241,11 @@ final class DeployCheck {
     }
 
     private void checkConnectionHoldTime(Port port, Located<Duration> time) {
-        if (time.value().isNegative() || time.value().compareTo(PortSpec.LONGEST_PARK) > 0) {
+        if (time.value().isNegative() || time.value().compareTo(PortSpec.MAX_PARK_TIMEOUT) > 0) {
             report(
                     time.span(),
                     Code.INVALID_DURATION,
-                    "`x-park` must be between 0s and " + GoDurations.print(PortSpec.LONGEST_PARK),
+                    "`x-park` must be between 0s and " + GoDurations.print(PortSpec.MAX_PARK_TIMEOUT),
                     "for example, `30s`");
         }
         requireIngressTcp(port, "x-park", time.span());

@@ -81,8 +81,8 @@ public final class EnvironmentFiles {
                 Source _ = add(name, ordinal, found);
             }
             case Files.Content.Failed(var reason) ->
-                diagnostics.add(
-                        Diagnostic.nowhere(Code.UNREADABLE_FILE, "cannot read env file `" + name + "`: " + reason));
+                diagnostics.add(Diagnostic.withoutPosition(
+                        Code.UNREADABLE_FILE, "cannot read env file `" + name + "`: " + reason));
         }
     }
 

@@ -110,7 +110,7 @@ final class EnvironmentNormalizer {
         Optional<String> found = written.isEmpty()
                 ? context.environment().get(name)
                 : context.environment().getFromProcess(name);
-        if (written.isPresent() && !found.orElse("").isEmpty() && context.reading() != Reading.PEER) {
+        if (written.isPresent() && !found.orElse("").isEmpty() && context.reading() != Reading.DOCKER_STACK) {
             context.warn(
                     value.span(),
                     Code.EMPTY_VALUE_FILLED,
@@ -157,7 +157,7 @@ final class EnvironmentNormalizer {
                 switch (EnvFile.parse(found.bytes())) {
                     case EnvFile.Invalid(var line, var reason) -> {
                         boolean validInLongForm = longForm.isEmpty()
-                                && context.reading() != Reading.PEER
+                                && context.reading() != Reading.DOCKER_STACK
                                 && EnvFileComparison.composeAccepts(found.bytes(), variables);
                         context.reject(
                                 origin.span(),
@@ -169,7 +169,7 @@ final class EnvironmentNormalizer {
                         yield List.of();
                     }
                     case EnvFile.Parsed(var lines) -> {
-                        if (longForm.isEmpty() && context.reading() != Reading.PEER) {
+                        if (longForm.isEmpty() && context.reading() != Reading.DOCKER_STACK) {
                             new EnvFileComparison(path, origin.span(), context).warn(lines, found.bytes(), variables);
                         }
                         yield entries(lines, origin, context);

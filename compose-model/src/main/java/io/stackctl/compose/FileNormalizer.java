@@ -50,7 +50,9 @@ final class FileNormalizer {
                 .filter(entry -> entry.key().name().startsWith("x-"))
                 .forEach(sections::add);
         Yaml.Mapping normalized = Yaml.Mapping.of(sections, file.span());
-        return context.reading() == Reading.PEER ? ObjectDefaults.fill(normalized, context.directory()) : normalized;
+        return context.reading() == Reading.DOCKER_STACK
+                ? ObjectDefaults.fill(normalized, context.directory())
+                : normalized;
     }
 
     private interface EntryNormalizer {

@@ -61,6 +61,8 @@ final class ForbiddenKeys {
         if (reading == Reading.PROJECT) {
             return remedy.filter(_ -> key.equals("volume_driver"));
         }
-        return reading != Reading.PEER ? remedy : remedy.or(() -> Optional.ofNullable(DOCKER_REMEDIES.get(key)));
+        return reading != Reading.DOCKER_STACK
+                ? remedy
+                : remedy.or(() -> Optional.ofNullable(DOCKER_REMEDIES.get(key)));
     }
 }

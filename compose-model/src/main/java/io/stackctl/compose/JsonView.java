@@ -22,7 +22,7 @@ final class JsonView {
 
     /** Converts a value for equality comparison. */
     static JsonNode of(Yaml yaml) {
-        return of(yaml, Reading.OURS);
+        return of(yaml, Reading.STACKCTL);
     }
 
     static JsonNode of(Yaml yaml, Reading reading) {
@@ -53,7 +53,7 @@ final class JsonView {
      * a string is required, but accepts it where a number is allowed and converts it to a string.
      */
     private JsonNode date(String text) {
-        return reading == Reading.PEER ? NODES.numberNode(DATE) : NODES.stringNode(text);
+        return reading == Reading.DOCKER_STACK ? NODES.numberNode(DATE) : NODES.stringNode(text);
     }
 
     private JsonNode of(ScalarValue value) {

@@ -118,7 +118,7 @@ final class KeyEffects {
                 .flatMap(mount -> mount.entry("consistency").stream())
                 .filter(_ -> project.isEmpty())
                 .forEach(entry -> warn(entry, Code.IGNORED_KEY, "it does not apply to Linux"));
-        if (reading != Reading.PEER
+        if (reading != Reading.DOCKER_STACK
                 && reader.has("network_mode")
                 && reader.has("ports")
                 && AccessBinder.bind(reader).networkMode().isPresent()) {
@@ -138,7 +138,7 @@ final class KeyEffects {
      */
     private void noteHonored(String service, ValueReader reader, Yaml.Entry entry) {
         String key = entry.key().name();
-        if (reading == Reading.PEER) {
+        if (reading == Reading.DOCKER_STACK) {
             warn(entry, Code.IGNORED_KEY, "docker stack ignores it");
         } else if (!AccessBinder.supports(reader, key)) {
             warn(entry, Code.IGNORED_KEY, HONORED.getOrDefault(key, ""));
@@ -175,7 +175,7 @@ final class KeyEffects {
                             "the IPv6 address is derived from the IPv4 address; set `ipv4_address` instead"));
             attachment
                     .entry("ipv4_address")
-                    .filter(_ -> reading != Reading.PEER && project.isEmpty())
+                    .filter(_ -> reading != Reading.DOCKER_STACK && project.isEmpty())
                     .ifPresent(entry -> diagnostics.add(
                             Diagnostic.at(entry.key().span(), Code.NOW_HONOURED, "`ipv4_address` is honoured")
                                     .withLabel("docker stack ignores it")));

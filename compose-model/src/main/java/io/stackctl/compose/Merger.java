@@ -50,10 +50,10 @@ final class Merger {
 
     /**
      * Merges a top-level section such as {@code networks}. Under the rules of {@code docker stack} ({@link
-     * Reading#PEER}), a later definition replaces the earlier one instead.
+     * Reading#DOCKER_STACK}), a later definition replaces the earlier one instead.
      */
     private Yaml mergeObjects(String section, Yaml base, Yaml override) {
-        if (reading == Reading.PEER) {
+        if (reading == Reading.DOCKER_STACK) {
             return shallowMerge(base, override);
         }
         ObjectMerger merger = new ObjectMerger(diagnostics);
@@ -147,7 +147,7 @@ final class Merger {
     }
 
     private Yaml mergeAttribute(String key, Yaml base, Yaml override) {
-        if (REPLACED_KEYS.contains(key) || (key.equals(BackupExtension.KEY) && reading != Reading.PEER)) {
+        if (REPLACED_KEYS.contains(key) || (key.equals(BackupExtension.KEY) && reading != Reading.DOCKER_STACK)) {
             return override;
         }
         if (SHALLOW_MERGED.contains(key)) {

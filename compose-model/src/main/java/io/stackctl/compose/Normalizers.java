@@ -85,7 +85,8 @@ final class Normalizers {
     /** A size, as a string of the byte count; omitted if zero. */
     static Optional<Yaml> size(Yaml value, Context context) {
         String text = textOrEmpty(value);
-        OptionalLong bytes = context.reading() == Reading.PEER ? Sizes.parseLikeDocker(text) : Sizes.parse(text);
+        OptionalLong bytes =
+                context.reading() == Reading.DOCKER_STACK ? Sizes.parseLikeDocker(text) : Sizes.parse(text);
         if (bytes.isEmpty()) {
             return context.reject(
                     value.span(), Code.INVALID_SIZE, "invalid size", "for example, `64M`, `1.5G` or `4096`");
@@ -114,7 +115,7 @@ final class Normalizers {
     /** Wraps the normalizer of a key that Docker silently drops. */
     static ValueNormalizer stackctlOnly(ValueNormalizer normalizer) {
         return (value, context) -> {
-            if (context.reading() != Reading.PEER) {
+            if (context.reading() != Reading.DOCKER_STACK) {
                 return normalizer.apply(value, context);
             }
             context.warn(value.span(), Code.IGNORED_KEY, "this value is not supported here", "it is ignored");

@@ -79,7 +79,7 @@ final class ObjectNormalizer {
         Yaml.Mapping volume = Normalizers.apply(mapping(value), VOLUME, context);
         if (!isExternal(volume)) {
             List<Yaml.Entry> entries = new ArrayList<>(volume.entries().values());
-            if (context.reading() != Reading.PEER) {
+            if (context.reading() != Reading.DOCKER_STACK) {
                 Stream.of(DISPOSABLE, BackupExtension.KEY)
                         .forEach(extension -> mapping(value).entry(extension).ifPresent(entries::add));
             }
@@ -148,7 +148,7 @@ final class ObjectNormalizer {
     /** Normalizes sizes and segments in {@code x-cluster-spec}, the only volume extension that Docker interprets. */
     private static Optional<Yaml> clusterSpec(Yaml value, Context context) {
         Yaml.Mapping declared = mapping(value);
-        if (context.reading() != Reading.PEER && declared.entries().containsKey(CLUSTER_SPEC)) {
+        if (context.reading() != Reading.DOCKER_STACK && declared.entries().containsKey(CLUSTER_SPEC)) {
             context.warn(
                     ValueReader.of(declared).keySpan(CLUSTER_SPEC),
                     Code.IGNORED_KEY,

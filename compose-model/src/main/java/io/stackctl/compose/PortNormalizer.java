@@ -107,7 +107,7 @@ final class PortNormalizer {
         }
         entries.add(entry("protocol", Yaml.Scalar.text(port.protocol(), origin.span())));
         port.address().filter(address -> !address.equals("0.0.0.0")).ifPresent(address -> {
-            if (context.reading() != Reading.PEER) {
+            if (context.reading() != Reading.DOCKER_STACK) {
                 entries.add(entry(HOST_IP, Yaml.Scalar.text(address, origin.span())));
             } else {
                 context.warn(

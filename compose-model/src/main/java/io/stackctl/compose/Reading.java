@@ -2,22 +2,37 @@ package io.stackctl.compose;
 
 /** Selects the rules for reading compose files where stackctl and Docker differ. */
 public enum Reading {
-    /** stackctl's rules: report errors that the cluster would reject, and apply keys that Docker drops. */
+    /** @deprecated Use {@link #STACKCTL}. */
+    @Deprecated
     OURS,
-    /**
-     * The rules of Docker's own {@code docker stack} command. Values that it passes to the manager without validation
-     * are not validated here either.
-     */
+
+    /** @deprecated Use {@link #DOCKER_STACK}. */
+    @Deprecated
     PEER,
 
     /** stackctl's rules, but following {@code docker compose} where its behavior differs from {@code docker stack}. */
     PROJECT,
 
-    /** Like {@link #OURS}, but builds the images of services that have a {@code build} key. */
+    /** @deprecated Use {@link #STACKCTL_WITH_BUILDS}. */
+    @Deprecated
     OURS_WITH_BUILDS;
+
+    // These are aliases, because renaming a released enum constant would break its users' switches.
+
+    /** stackctl's rules: report errors that the cluster would reject, and apply keys that Docker drops. */
+    public static final Reading STACKCTL = OURS;
+
+    /**
+     * The rules of Docker's own {@code docker stack} command. Values that it passes to the manager without validation
+     * are not validated here either.
+     */
+    public static final Reading DOCKER_STACK = PEER;
+
+    /** Like {@link #STACKCTL}, but builds the images of services that have a {@code build} key. */
+    public static final Reading STACKCTL_WITH_BUILDS = OURS_WITH_BUILDS;
 
     /** Whether {@code build} is applied instead of ignored. */
     public boolean builds() {
-        return this == PROJECT || this == OURS_WITH_BUILDS;
+        return this == PROJECT || this == STACKCTL_WITH_BUILDS;
     }
 }

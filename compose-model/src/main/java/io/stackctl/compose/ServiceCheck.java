@@ -58,7 +58,7 @@ final class ServiceCheck {
                         Code.INVALID_VALUE,
                         "`" + platform.value() + "` is not a valid platform",
                         "for example, `linux/amd64`"));
-        if (reading != Reading.PEER) {
+        if (reading != Reading.DOCKER_STACK) {
             checkDuplicateTargets();
             service.ports().forEach(this::checkPort);
         }
@@ -109,7 +109,7 @@ final class ServiceCheck {
         options.bind().ifPresent(block -> checkOptionsMatchType("bind", type, block.span()));
         options.volume().ifPresent(block -> checkOptionsMatchType("volume", type, block.span()));
         options.tmpfs().ifPresent(block -> checkOptionsMatchType("tmpfs", type, block.span()));
-        if (reading != Reading.PEER && mount.target().isEmpty()) {
+        if (reading != Reading.DOCKER_STACK && mount.target().isEmpty()) {
             report(mount.span(), Code.INVALID_VOLUME, "this mount has no target", "add `target: /path`");
         }
         if (type.equals("tmpfs") && mount.source().isPresent()) {

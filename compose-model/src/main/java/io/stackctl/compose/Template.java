@@ -17,7 +17,7 @@ import java.util.function.Function;
  * precedence, not position: {@code :-}, then {@code -}, then {@code :?}, then {@code ?}. As a result,
  * <code>${A:?no-value}</code> has a default. {@link Reading#PROJECT} has neither quirk.
  *
- * <p>{@link Reading#OURS} also supports forms that Docker does not; see {@link NestedVariable}.
+ * <p>{@link Reading#STACKCTL} also supports forms that Docker does not; see {@link NestedVariable}.
  */
 final class Template {
     private Template() {}
@@ -106,9 +106,10 @@ final class Template {
                 continue;
             }
             boolean unclosed = text.startsWith("{", dollar + 1) && !braces.hasClosingAfter(dollar);
-            Optional<NestedVariable> nested = !unclosed && reading != Reading.PEER && depth < Limits.MAX_VARIABLE_DEPTH
-                    ? NestedVariable.parseAt(text, dollar, braces)
-                    : Optional.empty();
+            Optional<NestedVariable> nested =
+                    !unclosed && reading != Reading.DOCKER_STACK && depth < Limits.MAX_VARIABLE_DEPTH
+                            ? NestedVariable.parseAt(text, dollar, braces)
+                            : Optional.empty();
             if (nested.isPresent()) {
                 from = nested.get().end();
                 lastUse = dollar;
@@ -160,11 +161,11 @@ final class Template {
         }
         // Docker rejects this string. Compose keeps each dollar sign that does not start a variable, unless a brace
         // follows it.
-        if (reading != Reading.PEER && !brokenBraces) {
+        if (reading != Reading.DOCKER_STACK && !brokenBraces) {
             return new Interpolated(withDollars(out, literal), uses, List.of());
         }
         return new Malformed(malformed.reversed().stream()
-                .filter(at -> reading == Reading.PEER || text.startsWith("{", at + 1))
+                .filter(at -> reading == Reading.DOCKER_STACK || text.startsWith("{", at + 1))
                 .findFirst()
                 .orElseThrow());
     }

@@ -160,7 +160,7 @@ final class VersionedSchema {
                 object.withObjectProperty("patternProperties").putObject("^x-");
             }
         }
-        if (object.remove("openForPeer") != null && variant.reading() == Reading.PEER) {
+        if (object.remove("openForPeer") != null && variant.reading() == Reading.DOCKER_STACK) {
             object.putObject("additionalProperties")
                     .putArray("type")
                     .add("object")
@@ -187,7 +187,7 @@ final class VersionedSchema {
             return variant.reading() != Reading.PROJECT;
         }
         return since.asString().equals(SPECIFICATION)
-                ? variant.reading() == Reading.PEER
+                ? variant.reading() == Reading.DOCKER_STACK
                 : variant.version()
                         .isBefore(ComposeVersion.parse(since.asString()).orElseThrow());
     }

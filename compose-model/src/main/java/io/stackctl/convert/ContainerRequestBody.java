@@ -25,7 +25,7 @@ final class ContainerRequestBody {
         }
         ObjectNode dns = body.withObjectProperty("DNSConfig");
         JsonFields.texts(dns, "Nameservers", spec.naming().servers());
-        if (reading == Reading.PEER) {
+        if (reading == Reading.DOCKER_STACK) {
             dns.remove("Options");
             body.remove(List.of("Groups", "OomScoreAdj"));
         }
@@ -39,7 +39,7 @@ final class ContainerRequestBody {
 
     /**
      * Adjusts {@code Mounts}. The mounts from {@code volumes} come first. The rest come from the service's {@code
-     * tmpfs} key, and are removed for {@link Reading#PEER} because {@code docker stack} does not send them.
+     * tmpfs} key, and are removed for {@link Reading#DOCKER_STACK} because {@code docker stack} does not send them.
      */
     private static void mounts(ObjectNode body, Service declared, Reading reading) {
         ArrayNode mounts = body.withArrayProperty("Mounts");
@@ -51,13 +51,13 @@ final class ContainerRequestBody {
                         .options()
                         .consistency()
                         .ifPresent(consistency -> mount.put("Consistency", consistency));
-            } else if (reading == Reading.PEER) {
+            } else if (reading == Reading.DOCKER_STACK) {
                 mounts.remove(i);
             }
-            if (reading == Reading.PEER && mount.path("TmpfsOptions") instanceof ObjectNode options) {
+            if (reading == Reading.DOCKER_STACK && mount.path("TmpfsOptions") instanceof ObjectNode options) {
                 options.remove("Mode");
             }
-            if (reading == Reading.PEER && mount.path("BindOptions") instanceof ObjectNode options) {
+            if (reading == Reading.DOCKER_STACK && mount.path("BindOptions") instanceof ObjectNode options) {
                 options.remove("CreateMountpoint");
                 JsonFields.keepIf(mount, "BindOptions", !options.isEmpty());
             }

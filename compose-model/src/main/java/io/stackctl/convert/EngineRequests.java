@@ -45,11 +45,11 @@ public final class EngineRequests {
      * @param file the file that the stack was converted from
      */
     public static String print(StackConverter.Converted converted, ComposeFile file) {
-        return print(converted, file, Reading.PEER);
+        return print(converted, file, Reading.DOCKER_STACK);
     }
 
     /**
-     * With {@link Reading#OURS}, the requests also include settings that {@code docker stack} drops, if the API has
+     * With {@link Reading#STACKCTL}, the requests also include settings that {@code docker stack} drops, if the API has
      * fields for them.
      */
     public static String print(StackConverter.Converted converted, ComposeFile file, Reading reading) {

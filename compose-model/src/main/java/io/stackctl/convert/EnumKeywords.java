@@ -10,7 +10,7 @@ final class EnumKeywords {
     private EnumKeywords() {}
 
     /**
-     * Returns the constant, or the default if the value is absent or unknown. Only {@link Reading#PEER} allows unknown
+     * Returns the constant, or the default if the value is absent or unknown. Only Docker's rules allow unknown
      * values.
      */
     static <E extends Enum<E>> E constant(List<E> constants, Optional<Located<String>> keyword, E fallback) {

@@ -107,11 +107,11 @@ final class NetworkConverter {
     }
 
     /**
-     * Returns the {@code network_mode} that replaces the stack's networks. Empty for {@link Reading#PEER}, because
+     * Returns the {@code network_mode} that replaces the stack's networks. Empty for {@link Reading#DOCKER_STACK}, because
      * {@code docker stack} ignores this key.
      */
     private Optional<String> mode(Service service) {
-        return reading != Reading.PEER ? service.access().networkMode() : Optional.empty();
+        return reading != Reading.DOCKER_STACK ? service.access().networkMode() : Optional.empty();
     }
 
     private String name(String key) {

@@ -27,7 +27,7 @@ final class PortConverter {
                 EnumKeywords.constant(List.of(PortSpec.Protocol.values()), port.protocol(), Defaults.PROTOCOL),
                 EnumKeywords.constant(List.of(PortSpec.PublishMode.values()), port.mode(), Defaults.PUBLISH_MODE),
                 port.hostAddress().filter(address -> !isWildcard(address)),
-                port.park().map(Located::value),
+                port.parkTimeout().map(Located::value),
                 port.proxyProtocol().isPresent());
     }
 

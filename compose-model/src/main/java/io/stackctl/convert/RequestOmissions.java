@@ -58,7 +58,9 @@ public final class RequestOmissions {
         used.put("shm_size", access.sharedMemoryBytes() != 0);
         used.put("x-drain", !spec.pace().drain().equals(Defaults.DRAIN));
         used.put("x-lease", spec.pace().lease().isPresent());
-        used.put("x-park", spec.ports().stream().anyMatch(port -> port.park().isPresent()));
+        used.put(
+                "x-park",
+                spec.ports().stream().anyMatch(port -> port.parkTimeout().isPresent()));
         used.put("x-pre-deploy", !spec.preDeploy().isEmpty());
         used.put("x-progress-deadline", !spec.pace().progressDeadline().equals(Defaults.PROGRESS_DEADLINE));
         used.put("x-publish", spec.ports().stream().anyMatch(port -> port.proxyProtocol()));

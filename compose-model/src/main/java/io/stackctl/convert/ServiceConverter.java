@@ -72,16 +72,18 @@ final class ServiceConverter {
                 dependencies(service),
                 0,
                 service.preDeploy(),
-                reading == Reading.PEER ? Optional.empty() : service.schedule().flatMap(ServiceConverter::schedule),
+                reading == Reading.DOCKER_STACK
+                        ? Optional.empty()
+                        : service.schedule().flatMap(ServiceConverter::schedule),
                 SubmittedForm.NONE);
     }
 
     /**
-     * Converts {@code depends_on}. Empty for {@link Reading#PEER}, because {@code docker stack} starts all services at
+     * Converts {@code depends_on}. Empty for {@link Reading#DOCKER_STACK}, because {@code docker stack} starts all services at
      * once.
      */
     private Optional<Dependencies> dependencies(Service service) {
-        if (reading == Reading.PEER || service.dependsOn().isEmpty()) {
+        if (reading == Reading.DOCKER_STACK || service.dependsOn().isEmpty()) {
             return Optional.empty();
         }
         SortedMap<String, Condition> conditions = new TreeMap<>();
@@ -92,15 +94,15 @@ final class ServiceConverter {
 
     /** With {@code network_mode}, no ports are published: on the host network the container binds them itself. */
     private List<PortSpec> ports(Service service) {
-        boolean hasNetworkMode =
-                reading != Reading.PEER && service.access().networkMode().isPresent();
+        boolean hasNetworkMode = reading != Reading.DOCKER_STACK
+                && service.access().networkMode().isPresent();
         return hasNetworkMode ? List.of() : PortConverter.convert(service.ports());
     }
 
     private SortedMap<String, String> labels(Service service) {
         SortedMap<String, String> labels = scope.labels(service.deploy().labels());
         service.image().ifPresent(image -> labels.putIfAbsent(StackScope.IMAGE_LABEL, image.value()));
-        if (reading != Reading.PEER) {
+        if (reading != Reading.DOCKER_STACK) {
             addBackups(service, labels);
         }
         return labels;
@@ -169,7 +171,7 @@ final class ServiceConverter {
                 List.of());
     }
 
-    /** An invalid constraint, which only {@link Reading#PEER} allows, becomes a constraint that no node satisfies. */
+    /** An invalid constraint, which only {@link Reading#DOCKER_STACK} allows, becomes a constraint that no node satisfies. */
     private static Constraint constraint(String text) {
         return switch (Constraint.parse(text)) {
             case Constraint.Parsed.Valid(var constraint) -> constraint;
@@ -193,7 +195,7 @@ final class ServiceConverter {
                 declared.keep().map(keep -> Integer.parseInt(keep.value())).orElse(Schedule.DEFAULT_KEEP)));
     }
 
-    /** A lease that is too short has already been rejected, except under {@link Reading#PEER}, where it is ignored. */
+    /** A lease that is too short has already been rejected, except under {@link Reading#DOCKER_STACK}, where it is ignored. */
     private static Optional<Lease> lease(Optional<Located<String>> declared) {
         return declared.map(Located::value)
                 .flatMap(GoDurations::parse)

@@ -94,7 +94,7 @@ final class ServiceExport {
         }
         for (var port : distinct) {
             boolean ingress = port.mode() == PortSpec.PublishMode.INGRESS;
-            if (ingress && port.hostAddress().isPresent() && port.park().isEmpty() && !port.proxyProtocol()) {
+            if (ingress && port.hostAddress().isPresent() && port.parkTimeout().isEmpty() && !port.proxyProtocol()) {
                 var address = port.hostAddress().get();
                 ports.add((address.contains(":") ? "[" + address + "]" : address) + ":"
                         + port.published().map(String::valueOf).orElse("") + ":" + port.target() + "/"
@@ -110,7 +110,7 @@ final class ServiceExport {
                 entry.put("host_ip", address);
                 warn("docker stack rejects the key `host_ip` of port " + port.target());
             });
-            port.park().ifPresent(time -> {
+            port.parkTimeout().ifPresent(time -> {
                 entry.put("x-park", GoDurations.print(time));
                 warn("docker stack rejects the key `x-park` of port " + port.target());
             });

@@ -88,8 +88,8 @@ final class ServiceRequest {
                 placement,
                 "Constraints",
                 deploy.placement().constraints().stream().map(Located::value).toList());
-        JsonFields.keepIf(placement, "Platforms", reading != Reading.PEER);
-        if (reading != Reading.PEER) {
+        JsonFields.keepIf(placement, "Platforms", reading != Reading.DOCKER_STACK);
+        if (reading != Reading.DOCKER_STACK) {
             deploy.restartPolicy()
                     .flatMap(Deploy.RestartPolicy::condition)
                     .map(RestartConditions::canonical)

@@ -62,7 +62,7 @@ public final class StackConverter {
     private Converted convert() {
         NetworkConverter networks = new NetworkConverter(scope, file, reading);
         file.name().filter(name -> !name.value().equals(scope.stack())).ifPresent(this::warnNameMismatch);
-        if (reading != Reading.PEER) {
+        if (reading != Reading.DOCKER_STACK) {
             ObjectNames names = new ObjectNames(scope, diagnostics);
             file.services().values().forEach(names::checkService);
             file.networks().values().forEach(names::checkNetwork);
@@ -83,7 +83,7 @@ public final class StackConverter {
                 networks.external(),
                 external(file.deployedSecrets()),
                 external(file.configs()));
-        if (reading != Reading.PEER) {
+        if (reading != Reading.DOCKER_STACK) {
             LimitCheck.check(stack, file, diagnostics);
         }
         if (diagnostics.hasErrors()) {

@@ -40,7 +40,7 @@ public record Diagnostic(
     }
 
     /** Creates a diagnostic without a source position. */
-    public static Diagnostic nowhere(Code code, String message) {
+    public static Diagnostic withoutPosition(Code code, String message) {
         return new Diagnostic(code, message, Optional.empty(), Optional.empty(), List.of(), List.of());
     }
 
@@ -93,5 +93,11 @@ public record Diagnostic(
         }
         order = order != 0 ? order : code.compareTo(other.code);
         return order != 0 ? order : message.compareTo(other.message);
+    }
+
+    /** @deprecated Use {@link #withoutPosition}. */
+    @Deprecated
+    public static Diagnostic nowhere(Code code, String message) {
+        return withoutPosition(code, message);
     }
 }

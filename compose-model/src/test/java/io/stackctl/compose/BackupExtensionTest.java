@@ -72,18 +72,18 @@ class BackupExtensionTest {
 
     @Test
     void anExportedPolicyDoesNotDependOnTheNameOfTheStack() {
-        var services = services(Reading.OURS, FILE);
+        var services = services(Reading.STACKCTL, FILE);
         var exported = StackExport.of(new StackSpec(
                         "demo", services, List.of(), List.of(), List.of(), List.of(), List.of(), List.of()))
                 .file();
 
         assertThat(exported).doesNotContain(BackupPolicy.VOLUME_LABEL);
-        assertThat(services(Reading.OURS, exported)).isEqualTo(services);
+        assertThat(services(Reading.STACKCTL, exported)).isEqualTo(services);
     }
 
     @Test
     void dockerIgnoresEvenAnInvalidPolicy() {
-        assertThat(services(Reading.PEER, FILE.replace("schedule", "when"))
+        assertThat(services(Reading.DOCKER_STACK, FILE.replace("schedule", "when"))
                         .getFirst()
                         .labels()
                         .keySet())
@@ -111,7 +111,7 @@ class BackupExtensionTest {
             outside:/outside    | /outside                        | 10 | has no effect
             """)
     void aProblemIsReportedAtItsLine(String valid, String invalid, int line, String message) {
-        assertThat(load(Reading.OURS, FILE.replace(valid, invalid))
+        assertThat(load(Reading.STACKCTL, FILE.replace(valid, invalid))
                         .diagnostics()
                         .all())
                 .anySatisfy(found -> {

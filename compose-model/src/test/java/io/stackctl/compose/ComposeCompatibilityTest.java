@@ -48,7 +48,7 @@ class ComposeCompatibilityTest {
     }
 
     private Result read(String yaml) {
-        return read(yaml, Reading.OURS);
+        return read(yaml, Reading.STACKCTL);
     }
 
     private Result read(String yaml, Reading reading) {
@@ -130,7 +130,8 @@ class ComposeCompatibilityTest {
                         "5: docker compose reads a different value for `D`: it removes the quotes",
                         "6: docker compose reads a different value for `E`: it ends the name at `:`",
                         "8: the quotes become part of the value of `G`");
-        assertThat(read(web("env_file: app.env"), Reading.PEER).warnings()).isEmpty();
+        assertThat(read(web("env_file: app.env"), Reading.DOCKER_STACK).warnings())
+                .isEmpty();
         assertThat(read(web("env_file: [{path: app.env, format: raw}]")).warnings())
                 .isEmpty();
     }
@@ -205,7 +206,8 @@ class ComposeCompatibilityTest {
                         .limit()
                         .memoryBytes())
                 .isEqualTo(64 << 20);
-        assertThat(read(version + web("init: true"), Reading.PEER).stack()).isEmpty();
+        assertThat(read(version + web("init: true"), Reading.DOCKER_STACK).stack())
+                .isEmpty();
     }
 
     @ParameterizedTest

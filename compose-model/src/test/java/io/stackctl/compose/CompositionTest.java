@@ -148,9 +148,17 @@ class CompositionTest {
                               A: !reset null
                         """);
         ComposeLoader.Shown ours = ComposeLoader.loadForDisplay(
-                List.of("compose.yaml", "over.yaml"), Environment.empty(), MemoryFiles.of(files), true, Reading.OURS);
+                List.of("compose.yaml", "over.yaml"),
+                Environment.empty(),
+                MemoryFiles.of(files),
+                true,
+                Reading.STACKCTL);
         ComposeLoader.Shown peers = ComposeLoader.loadForDisplay(
-                List.of("compose.yaml", "over.yaml"), Environment.empty(), MemoryFiles.of(files), true, Reading.PEER);
+                List.of("compose.yaml", "over.yaml"),
+                Environment.empty(),
+                MemoryFiles.of(files),
+                true,
+                Reading.DOCKER_STACK);
 
         assertThat(ConfigPrinter.print(ours.tree().orElseThrow())).isEqualTo("""
                 version: "3.13"
@@ -192,6 +200,6 @@ class CompositionTest {
 
     private static ComposeLoader.Shown load(Map<String, String> files) {
         return ComposeLoader.loadForDisplay(
-                List.of("compose.yaml"), Environment.empty(), MemoryFiles.of(files), true, Reading.OURS);
+                List.of("compose.yaml"), Environment.empty(), MemoryFiles.of(files), true, Reading.STACKCTL);
     }
 }

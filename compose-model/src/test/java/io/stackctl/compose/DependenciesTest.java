@@ -29,17 +29,17 @@ class DependenciesTest {
 
     @Test
     void bothFormsReachTheSpec() {
-        assertThat(dependencies(BOTH_FORMS, Reading.OURS, "web"))
+        assertThat(dependencies(BOTH_FORMS, Reading.STACKCTL, "web"))
                 .contains(new Dependencies(new TreeMap<>(Map.of(
                         "db", Condition.HEALTHY, "migration", Condition.COMPLETED, "queue", Condition.STARTED))));
-        assertThat(dependencies(BOTH_FORMS, Reading.OURS, "worker"))
+        assertThat(dependencies(BOTH_FORMS, Reading.STACKCTL, "worker"))
                 .contains(new Dependencies(new TreeMap<>(Map.of("db", Condition.STARTED, "web", Condition.STARTED))));
-        assertThat(dependencies(BOTH_FORMS, Reading.OURS, "db")).isEmpty();
+        assertThat(dependencies(BOTH_FORMS, Reading.STACKCTL, "db")).isEmpty();
     }
 
     @Test
     void theyAreNotedAsHonoredAndWhatIsNotIsReported() {
-        ComposeLoader.Loaded loaded = load(BOTH_FORMS, Reading.OURS);
+        ComposeLoader.Loaded loaded = load(BOTH_FORMS, Reading.STACKCTL);
 
         assertThat(loaded.diagnostics().notes())
                 .extracting(Diagnostic::message)
@@ -84,15 +84,15 @@ class DependenciesTest {
     void dockerStartsAllAtOnce() {
         String list = "services: {web: {image: web, depends_on: [db]}, db: {image: db}}";
 
-        assertThat(dependencies(list, Reading.PEER, "web")).isEmpty();
-        assertThat(load(list, Reading.PEER).diagnostics().warnings())
+        assertThat(dependencies(list, Reading.DOCKER_STACK, "web")).isEmpty();
+        assertThat(load(list, Reading.DOCKER_STACK).diagnostics().warnings())
                 .extracting(Diagnostic::code)
                 .containsExactly(Code.IGNORED_KEY);
     }
 
     @Test
     void aServiceThatIsNotThereIsReportedWithTheOneThatWasMeant() {
-        Diagnostic warning = load("services: {web: {image: web, depends_on: [dbs]}, db: {image: db}}", Reading.OURS)
+        Diagnostic warning = load("services: {web: {image: web, depends_on: [dbs]}, db: {image: db}}", Reading.STACKCTL)
                 .diagnostics()
                 .warnings()
                 .getFirst();
@@ -110,7 +110,7 @@ class DependenciesTest {
                           c: {image: c, depends_on: [a]}
                           d: {image: d, depends_on: [a, d]}
                           e: {image: e}
-                        """, Reading.OURS).diagnostics().warnings().stream()
+                        """, Reading.STACKCTL).diagnostics().warnings().stream()
                 .map(Diagnostic::message)
                 .toList();
 
@@ -128,7 +128,7 @@ class DependenciesTest {
                 "a.yaml", "services: {web: {image: web, depends_on: [db]}, db: {image: db}}",
                 "b.yaml", "services: {web: {depends_on: {db: {condition: service_healthy}}}}"));
         ComposeLoader.Shown shown = ComposeLoader.loadForDisplay(
-                List.of("a.yaml", "b.yaml"), Environment.empty(), files, true, Reading.OURS);
+                List.of("a.yaml", "b.yaml"), Environment.empty(), files, true, Reading.STACKCTL);
 
         assertThat(ConfigPrinter.print(shown.tree().orElseThrow())).contains("""
                     depends_on:

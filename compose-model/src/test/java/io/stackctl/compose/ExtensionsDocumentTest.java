@@ -50,7 +50,7 @@ class ExtensionsDocumentTest {
         List<String> examples = matches(EXAMPLE, section(key));
         List<Code> expected = key.equals("x-cluster-spec") ? List.of(Code.IGNORED_KEY) : List.of();
 
-        var reading = List.of("x-bind", "x-owner").contains(key) ? Reading.PROJECT : Reading.OURS;
+        var reading = List.of("x-bind", "x-owner").contains(key) ? Reading.PROJECT : Reading.STACKCTL;
 
         assertThat(examples).isNotEmpty();
         for (String example : examples) {

@@ -26,17 +26,20 @@ class HeldConnectionsTest {
                 List.of("compose.yaml"),
                 Environment.empty(),
                 MemoryFiles.of(Map.of("compose.yaml", text)),
-                Reading.OURS);
+                Reading.STACKCTL);
     }
 
     private static StackSpec stack(String text) {
-        return StackConverter.convert("demo", load(text).file().orElseThrow(), MemoryFiles.of(Map.of()), Reading.OURS)
+        return StackConverter.convert(
+                        "demo", load(text).file().orElseThrow(), MemoryFiles.of(Map.of()), Reading.STACKCTL)
                 .stack()
                 .orElseThrow();
     }
 
     private static List<Optional<Duration>> times(StackSpec stack) {
-        return stack.services().getFirst().ports().stream().map(PortSpec::park).toList();
+        return stack.services().getFirst().ports().stream()
+                .map(PortSpec::parkTimeout)
+                .toList();
     }
 
     @Test

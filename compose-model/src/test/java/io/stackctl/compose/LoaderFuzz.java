@@ -43,7 +43,7 @@ public final class LoaderFuzz {
         ComposeLoader.Shown shown = ComposeLoader.loadForDisplay(names, ENVIRONMENT, files, true, reading);
         print(shown.diagnostics());
         require(shown.tree().isEmpty() == shown.diagnostics().hasErrors(), "no result and no error, or both");
-        if (shown.tree().isPresent() && reading == Reading.OURS) {
+        if (shown.tree().isPresent() && reading == Reading.STACKCTL) {
             String once = ConfigPrinter.printReplaced(shown.tree().get());
             ComposeLoader.Shown again = ComposeLoader.loadForDisplay(
                     List.of("compose.yaml"),

@@ -62,8 +62,10 @@ class MergerTest {
 
     @Test
     void dockerPutsALaterObjectInThePlaceOfAnEarlierOne() {
-        ComposeLoader.Shown loaded =
-                load(Reading.PEER, file("volumes: {v: {driver_opts: {type: nfs}}}"), file("volumes: {v: {name: n}}"));
+        ComposeLoader.Shown loaded = load(
+                Reading.DOCKER_STACK,
+                file("volumes: {v: {driver_opts: {type: nfs}}}"),
+                file("volumes: {v: {name: n}}"));
 
         assertThat(ConfigPrinter.print(loaded.tree().orElseThrow())).doesNotContain("nfs");
     }
@@ -108,7 +110,7 @@ class MergerTest {
     }
 
     private static ComposeLoader.Shown load(String... files) {
-        return load(Reading.OURS, files);
+        return load(Reading.STACKCTL, files);
     }
 
     private static ComposeLoader.Shown load(Reading reading, String... files) {

@@ -17,14 +17,14 @@ class PreDeployTest {
 
     @Test
     void aCommandLineAndAListOfWordsReachTheSpec() {
-        assertThat(preDeploy(Reading.OURS, "line")).containsExactly("./migrate", "--to", "the latest");
-        assertThat(preDeploy(Reading.OURS, "list")).containsExactly("./migrate", "2");
-        assertThat(preDeploy(Reading.OURS, "none")).isEmpty();
+        assertThat(preDeploy(Reading.STACKCTL, "line")).containsExactly("./migrate", "--to", "the latest");
+        assertThat(preDeploy(Reading.STACKCTL, "list")).containsExactly("./migrate", "2");
+        assertThat(preDeploy(Reading.STACKCTL, "none")).isEmpty();
     }
 
     @Test
     void dockerTakesNoNotice() {
-        assertThat(preDeploy(Reading.PEER, "line")).isEmpty();
+        assertThat(preDeploy(Reading.DOCKER_STACK, "line")).isEmpty();
     }
 
     @Test
@@ -32,8 +32,8 @@ class PreDeployTest {
         Files files = MemoryFiles.of(Map.of(
                 "a.yaml", "services: {web: {image: web, x-pre-deploy: ./migrate}}",
                 "b.yaml", "services: {web: {x-pre-deploy: ./check all}}"));
-        var loaded = ComposeLoader.load(List.of("a.yaml", "b.yaml"), Environment.empty(), files, Reading.OURS);
-        assertThat(preDeploy(loaded, Reading.OURS, "web")).containsExactly("./check", "all");
+        var loaded = ComposeLoader.load(List.of("a.yaml", "b.yaml"), Environment.empty(), files, Reading.STACKCTL);
+        assertThat(preDeploy(loaded, Reading.STACKCTL, "web")).containsExactly("./check", "all");
     }
 
     private static List<String> preDeploy(Reading reading, String service) {

@@ -265,7 +265,7 @@ class ProjectTranslatorTest {
                         new DeviceRequest("", DeviceRequest.ALL, List.of(), List.of("gpu"), new TreeMap<>()),
                         new DeviceRequest("cdi", 0, List.of("vendor.com/fpga=0"), List.of(), new TreeMap<>()));
 
-        var inStack = read(Reading.OURS, yaml).service("web").container();
+        var inStack = read(Reading.STACKCTL, yaml).service("web").container();
         assertThat(inStack.command().hooks()).isEqualTo(Hooks.NONE);
         assertThat(inStack.access().deviceRequests()).isEmpty();
     }
@@ -279,7 +279,7 @@ class ProjectTranslatorTest {
                   web: {build: {secrets: [npm, key]}, secrets: [key]}
                 secrets: {npm: {file: npmrc}, key: {file: key}}
                 """;
-        for (var reading : List.of(Reading.PROJECT, Reading.OURS_WITH_BUILDS)) {
+        for (var reading : List.of(Reading.PROJECT, Reading.STACKCTL_WITH_BUILDS)) {
             var result = read(reading, yaml);
             assertThat(result.service("web").container().image()).isEqualTo("shop-web:latest");
             assertThat(result.converted().orElseThrow().secrets())
@@ -334,7 +334,7 @@ class ProjectTranslatorTest {
     @Test
     void withoutTheFlagBuildsAndLocalBindsNameIt() {
         var found = read(
-                        Reading.OURS,
+                        Reading.STACKCTL,
                         web("build: ., volumes: ['./site:/site', '/srv/data:/data', '/etc/localtime:/etc/localtime']"))
                 .diagnostics()
                 .all();

@@ -22,11 +22,12 @@ class ProxyProtocolTest {
                 List.of("compose.yaml"),
                 Environment.empty(),
                 MemoryFiles.of(Map.of("compose.yaml", text)),
-                Reading.OURS);
+                Reading.STACKCTL);
     }
 
     private static StackSpec stack(String text) {
-        return StackConverter.convert("demo", load(text).file().orElseThrow(), MemoryFiles.of(Map.of()), Reading.OURS)
+        return StackConverter.convert(
+                        "demo", load(text).file().orElseThrow(), MemoryFiles.of(Map.of()), Reading.STACKCTL)
                 .stack()
                 .orElseThrow();
     }

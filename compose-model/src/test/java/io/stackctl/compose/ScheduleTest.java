@@ -23,14 +23,14 @@ class ScheduleTest {
 
     @Test
     void bothFormsReachTheSpec() {
-        assertThat(schedule(Reading.OURS, "short")).contains(new Schedule("0 3 * * *", "UTC", Overlap.SKIP, 3));
-        assertThat(schedule(Reading.OURS, "whole"))
+        assertThat(schedule(Reading.STACKCTL, "short")).contains(new Schedule("0 3 * * *", "UTC", Overlap.SKIP, 3));
+        assertThat(schedule(Reading.STACKCTL, "whole"))
                 .contains(new Schedule("*/5 * * * *", "Europe/Berlin", Overlap.ALLOW, 7));
     }
 
     @Test
     void dockerTakesNoNotice() {
-        assertThat(schedule(Reading.PEER, "whole")).isEmpty();
+        assertThat(schedule(Reading.DOCKER_STACK, "whole")).isEmpty();
     }
 
     private static Optional<Schedule> schedule(Reading reading, String service) {

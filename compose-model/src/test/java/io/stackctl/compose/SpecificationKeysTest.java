@@ -51,7 +51,9 @@ class SpecificationKeysTest {
     @Test
     void theReadingOfDockerRefusesThem() {
         for (String line : List.of("group_add: [audio]", "pull_policy: always", "depends_on: {db: {}}")) {
-            assertThat(load("    " + line + "\n", Reading.PEER).diagnostics().hasErrors())
+            assertThat(load("    " + line + "\n", Reading.DOCKER_STACK)
+                            .diagnostics()
+                            .hasErrors())
                     .as(line)
                     .isTrue();
         }
@@ -59,7 +61,8 @@ class SpecificationKeysTest {
 
     @Test
     void keysThatHaveNoEffectAreReported() {
-        ComposeLoader.Loaded loaded = load("    pull_policy: daily\n    gpus: all\n    post_start: []\n", Reading.OURS);
+        ComposeLoader.Loaded loaded =
+                load("    pull_policy: daily\n    gpus: all\n    post_start: []\n", Reading.STACKCTL);
 
         assertThat(loaded.diagnostics().warnings())
                 .extracting(Diagnostic::code)
@@ -102,7 +105,7 @@ class SpecificationKeysTest {
     @Test
     void keysThatDockerIgnoresAndWeHonorAreNoted() {
         ComposeLoader.Loaded loaded = load(
-                "    privileged: true\n    pid: host\n    devices: [/dev/fuse]\n    shm_size: 64M\n", Reading.OURS);
+                "    privileged: true\n    pid: host\n    devices: [/dev/fuse]\n    shm_size: 64M\n", Reading.STACKCTL);
 
         assertThat(loaded.diagnostics().warnings()).isEmpty();
         assertThat(loaded.diagnostics().notes())
@@ -116,8 +119,8 @@ class SpecificationKeysTest {
 
     @Test
     void valuesThatOneEngineCannotHonorAreReported() {
-        ComposeLoader.Loaded loaded =
-                load("    pid: service:db\n    network_mode: bridge\n    devices: [vendor.com/gpu=0]\n", Reading.OURS);
+        ComposeLoader.Loaded loaded = load(
+                "    pid: service:db\n    network_mode: bridge\n    devices: [vendor.com/gpu=0]\n", Reading.STACKCTL);
 
         assertThat(loaded.diagnostics().notes()).isEmpty();
         assertThat(loaded.diagnostics().warnings())
@@ -130,7 +133,7 @@ class SpecificationKeysTest {
 
     @Test
     void aServiceOnTheNetworkOfTheNodeIsOnNoOtherAndPublishesNothing() {
-        ComposeLoader.Loaded loaded = load("    network_mode: host\n    ports: [80]\n", Reading.OURS);
+        ComposeLoader.Loaded loaded = load("    network_mode: host\n    ports: [80]\n", Reading.STACKCTL);
         StackSpec stack = stack(loaded, files(""));
 
         assertThat(stack.networks()).isEmpty();
@@ -188,15 +191,15 @@ class SpecificationKeysTest {
                 secrets: {token: {environment: TOKEN}}
                 """));
         Environment environment = Environment.of(Map.of("PORT", "80", "TOKEN", "s3cret"));
-        ComposeLoader.Loaded loaded = ComposeLoader.load(List.of("compose.yaml"), environment, files, Reading.OURS);
+        ComposeLoader.Loaded loaded = ComposeLoader.load(List.of("compose.yaml"), environment, files, Reading.STACKCTL);
         StackConverter.Converted converted =
-                StackConverter.convert("demo", loaded.file().orElseThrow(), files, Reading.OURS);
+                StackConverter.convert("demo", loaded.file().orElseThrow(), files, Reading.STACKCTL);
 
         assertThat(converted.configs().getFirst().bytes()).asString().isEqualTo("port 80");
         assertThat(converted.secrets().getFirst().bytes()).asString().isEqualTo("s3cret");
         assertThat(ConfigPrinter.print(loaded.file().orElseThrow().tree())).doesNotContain("s3cret");
         assertThat(loaded.file().orElseThrow().toString()).doesNotContain("s3cret");
-        assertThat(ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.OURS)
+        assertThat(ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.STACKCTL)
                         .diagnostics()
                         .errors())
                 .extracting(Diagnostic::code)
@@ -216,7 +219,7 @@ class SpecificationKeysTest {
                 "quoted.env", "A='one two' # said\nB=\"${A}!\"\n",
                 "raw.env", "C='one two'\n"));
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.OURS);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.STACKCTL);
 
         assertThat(stack(loaded, files)
                         .services()
@@ -235,7 +238,7 @@ class SpecificationKeysTest {
                 "raw.env",
                 "PW=pa$sword!\nOPTIONS=\"--size=2\"\n"));
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.OURS);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.STACKCTL);
 
         assertThat(stack(loaded, files)
                         .services()
@@ -276,13 +279,13 @@ class SpecificationKeysTest {
                         "demo",
                         loaded.file().orElseThrow(() -> new AssertionError(loaded.diagnostics())),
                         files,
-                        Reading.OURS)
+                        Reading.STACKCTL)
                 .stack()
                 .orElseThrow();
     }
 
     private static ComposeLoader.Loaded load(String lines) {
-        return load(lines, Reading.OURS);
+        return load(lines, Reading.STACKCTL);
     }
 
     private static ComposeLoader.Loaded load(String lines, Reading reading) {

@@ -93,8 +93,8 @@ class VersionedSchemaTest {
     }
 
     private static boolean isRight(Yaml.Mapping file, ComposeVersion version) {
-        return VersionedSchema.of(version, Reading.OURS)
-                .validate(JsonView.of(file, Reading.OURS))
+        return VersionedSchema.of(version, Reading.STACKCTL)
+                .validate(JsonView.of(file, Reading.STACKCTL))
                 .isEmpty();
     }
 

@@ -126,8 +126,8 @@ class StackConverterTest {
     private static StackConverter.Converted convert(String yaml) {
         MemoryFiles files = MemoryFiles.of(Map.of("compose.yaml", yaml, "key.txt", "hunter2"));
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.OURS);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.STACKCTL);
         assertThat(loaded.diagnostics().errors()).isEmpty();
-        return StackConverter.convert("demo", loaded.file().orElseThrow(), files, Reading.OURS);
+        return StackConverter.convert("demo", loaded.file().orElseThrow(), files, Reading.STACKCTL);
     }
 }

@@ -63,8 +63,8 @@ class KnownDifferencesTest {
     @ParameterizedTest
     @MethodSource("differences")
     void anExampleIsReadInBothDirections(Difference one) {
-        assertThat(codes(one, Reading.PEER)).isEqualTo(new TreeSet<>(one.peers()));
-        assertThat(codes(one, Reading.OURS)).isEqualTo(new TreeSet<>(one.ours()));
+        assertThat(codes(one, Reading.DOCKER_STACK)).isEqualTo(new TreeSet<>(one.peers()));
+        assertThat(codes(one, Reading.STACKCTL)).isEqualTo(new TreeSet<>(one.ours()));
     }
 
     @Test

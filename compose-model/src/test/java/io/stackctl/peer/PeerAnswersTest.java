@@ -41,7 +41,8 @@ class PeerAnswersTest {
     @MethodSource("cases")
     void configPrintsWhatDockerPrints(PeerCase one) throws IOException {
         MemoryFiles files = MemoryFiles.of(PeerCase.texts());
-        ComposeLoader.Shown shown = ComposeLoader.loadForDisplay(one.files(), ENVIRONMENT, files, true, Reading.PEER);
+        ComposeLoader.Shown shown =
+                ComposeLoader.loadForDisplay(one.files(), ENVIRONMENT, files, true, Reading.DOCKER_STACK);
         Optional<JsonNode> ours = shown.tree().map(tree -> YAMLMapper.shared().readTree(ConfigPrinter.print(tree)));
 
         assertThat(ours).isEqualTo(respond(one, "config"));
@@ -52,7 +53,7 @@ class PeerAnswersTest {
     @MethodSource("cases")
     void convertPrintsTheRequestsThatDockerSends(PeerCase one) throws IOException {
         MemoryFiles files = MemoryFiles.of(PeerCase.texts());
-        ComposeLoader.Loaded loaded = ComposeLoader.load(one.files(), ENVIRONMENT, files, Reading.PEER);
+        ComposeLoader.Loaded loaded = ComposeLoader.load(one.files(), ENVIRONMENT, files, Reading.DOCKER_STACK);
         Optional<JsonNode> ours = loaded.file().flatMap(file -> requests(file, files));
 
         assertThat(ours.map(PeerAnswersTest::dense))
@@ -63,7 +64,7 @@ class PeerAnswersTest {
     @MethodSource("cases")
     void whatDockerDeploysHasNoErrorInOurOwnReading(PeerCase one) throws IOException {
         MemoryFiles files = MemoryFiles.of(PeerCase.texts());
-        ComposeLoader.Loaded loaded = ComposeLoader.load(one.files(), ENVIRONMENT, files, Reading.OURS);
+        ComposeLoader.Loaded loaded = ComposeLoader.load(one.files(), ENVIRONMENT, files, Reading.STACKCTL);
         if (respond(one, "requests").isPresent()) {
             assertThat(loaded.diagnostics().hasErrors()).isEqualTo(REFUSED_BY_A_MANAGER.contains(one.name()));
         }
@@ -81,7 +82,7 @@ class PeerAnswersTest {
     }
 
     private static Optional<JsonNode> requests(ComposeFile file, MemoryFiles files) {
-        StackConverter.Converted converted = StackConverter.convert(PeerCase.STACK, file, files, Reading.PEER);
+        StackConverter.Converted converted = StackConverter.convert(PeerCase.STACK, file, files, Reading.DOCKER_STACK);
         return converted.stack().map(_ -> JsonMapper.shared().readTree(EngineRequests.print(converted, file)));
     }
 

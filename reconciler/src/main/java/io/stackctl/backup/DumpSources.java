@@ -40,7 +40,7 @@ final class DumpSources {
     }
 
     private static boolean isRunning(ClusterState state, Task task) {
-        return task.staying() && task.phase() == Phase.RUNNING && !VolumeOperations.isLost(state, task);
+        return task.occupiesSlot() && task.phase() == Phase.RUNNING && !VolumeOperations.isLost(state, task);
     }
 
     /**

@@ -132,7 +132,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                 .values()
                 .filter(service -> !VolumeMount.isOneOff(saved.spec(service)))
                 .flatMap(service -> Place.all(saved.tasks().of(service.id())).stream())
-                .filter(place -> place.staying().stream().anyMatch(Task::alive)
+                .filter(place -> place.occupants().stream().anyMatch(Task::alive)
                         && place.tasks().stream()
                                 .filter(Task::alive)
                                 .allMatch(task -> task.node().stream().allMatch(lost)))

@@ -45,7 +45,7 @@ public final class RestoreOperations {
                         "the location of volume " + requested.volume() + " is changing; run the command again");
             }
             var job = tasks(state, requested)
-                    .filter(task -> task.wanted()
+                    .filter(task -> task.shouldRun()
                             && VolumeMount.isOneOff(state.spec(task.spec()))
                             && !VolumeOperations.isLost(state, task))
                     .findFirst();
@@ -83,7 +83,7 @@ public final class RestoreOperations {
     public static List<Task> tasksYetToStop(ClusterState state, List<PlannedRestore> restores) {
         return restores.stream()
                 .flatMap(planned -> tasks(state, planned))
-                .filter(task -> task.wanted() || !VolumeOperations.isLost(state, task))
+                .filter(task -> task.shouldRun() || !VolumeOperations.isLost(state, task))
                 .distinct()
                 .toList();
     }

@@ -126,7 +126,7 @@ public final class RestorePlacement {
                 .toList();
         var related = services(group)
                 .flatMap(spec -> VolumeMount.of(spec).stream())
-                .filter(VolumeMount::pins)
+                .filter(VolumeMount::pinsToNode)
                 .map(VolumeMount::name)
                 .filter(name -> group.stream().noneMatch(planned -> shareMount(planned.volume(), name)))
                 .toList();
@@ -179,7 +179,7 @@ public final class RestorePlacement {
             // Ignore a service that uses only the volume's copies on other nodes.
             return users.of(planned.volume()).stream()
                     .filter(user -> !user.derived()
-                            && (localServices.isEmpty() || user.mount().pins()))
+                            && (localServices.isEmpty() || user.mount().pinsToNode()))
                     .map(VolumeUsers.User::spec)
                     .filter(spec -> localServices.isEmpty()
                             || localServices.contains(spec.name())

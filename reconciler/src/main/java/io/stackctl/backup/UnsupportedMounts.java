@@ -55,7 +55,7 @@ public final class UnsupportedMounts {
         return state.tasks()
                 .of(service.id())
                 .values()
-                .filter(Task::staying)
+                .filter(Task::occupiesSlot)
                 .flatMap(task -> task.node().stream())
                 .toList();
     }

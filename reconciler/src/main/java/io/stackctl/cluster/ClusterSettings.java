@@ -248,7 +248,7 @@ public record ClusterSettings(
     }
 
     /** Whether networks can span nodes. Requires a log format in which every manager can store the necessary state. */
-    public boolean joinsNodes() {
+    public boolean supportsMultiNodeNetworks() {
         return format >= DATA_PATH_FORMAT;
     }
 
@@ -354,5 +354,11 @@ public record ClusterSettings(
             remaining.values().remove(Collections.min(remaining.values()));
         }
         return ClusterSettingsCopy.of(this).removedNodes(remaining).build();
+    }
+
+    /** @deprecated Use {@link #supportsMultiNodeNetworks}. */
+    @Deprecated
+    public boolean joinsNodes() {
+        return supportsMultiNodeNetworks();
     }
 }

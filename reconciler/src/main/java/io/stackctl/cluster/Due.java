@@ -6,19 +6,25 @@ import java.util.Optional;
 /**
  * The start time of a service's next scheduled run. {@code at} and {@code lastRun} are wall-clock times.
  *
- * @param timetable the {@link io.stackctl.spec.Schedule#timetable()} from which the time was computed; the time is
- *     invalid under any other schedule
+ * @param cronWithZone the {@link io.stackctl.spec.Schedule#cronWithZone()} from which the time was computed; the time
+ *     is invalid under any other schedule
  * @param lastRun when the last run started or was skipped; {@link #NEVER} before the first run, and empty if an older
  *     log format did not record it
  */
-public record Due(Instant at, String timetable, Optional<Instant> lastRun) {
+public record Due(Instant at, String cronWithZone, Optional<Instant> lastRun) {
     public static final Instant NEVER = Instant.MIN;
 
     /** The first log format that stores {@link #lastRun}. */
     public static final int LAST_RUN_FORMAT = 8;
 
     /** For a schedule whose last run is unknown. */
-    public Due(Instant at, String timetable) {
-        this(at, timetable, Optional.empty());
+    public Due(Instant at, String cronWithZone) {
+        this(at, cronWithZone, Optional.empty());
+    }
+
+    /** @deprecated Use {@link #cronWithZone}. */
+    @Deprecated
+    public String timetable() {
+        return cronWithZone;
     }
 }

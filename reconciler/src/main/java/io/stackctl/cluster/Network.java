@@ -105,7 +105,7 @@ public record Network(
     }
 
     /** Returns a copy that is marked for removal. */
-    public Network onTheWayOut() {
+    public Network markedForRemoval() {
         return NetworkCopy.of(this).removing(true).build();
     }
 
@@ -119,5 +119,11 @@ public record Network(
 
     public Network with(Ipv6Subnet allocated) {
         return NetworkCopy.of(this).ipv6(Optional.of(allocated)).build();
+    }
+
+    /** @deprecated Use {@link #markedForRemoval}. */
+    @Deprecated
+    public Network onTheWayOut() {
+        return markedForRemoval();
     }
 }

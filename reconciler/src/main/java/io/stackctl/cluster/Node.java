@@ -135,7 +135,7 @@ public record Node(
      * What a node reports about itself.
      *
      * @param nanoCpus the total CPU capacity; 10^9 is one CPU
-     * @param formats the highest log format that its daemon reads
+     * @param maxLogFormat the highest log format that its daemon reads
      * @param engine empty while the node's engine is unresponsive
      * @param heapBytes the daemon's maximum heap size; 0 if the daemon is too old to report it
      * @param dataPath empty if its containers cannot reach containers on other nodes
@@ -151,7 +151,7 @@ public record Node(
             long nanoCpus,
             long memoryBytes,
             SortedMap<String, Long> generic,
-            int formats,
+            int maxLogFormat,
             Optional<Engine> engine,
             long heapBytes,
             Optional<DataPath> dataPath,
@@ -171,7 +171,7 @@ public record Node(
                 long nanoCpus,
                 long memoryBytes,
                 SortedMap<String, Long> generic,
-                int formats,
+                int maxLogFormat,
                 Optional<Engine> engine,
                 long heapBytes,
                 Optional<DataPath> dataPath,
@@ -185,7 +185,7 @@ public record Node(
                     nanoCpus,
                     memoryBytes,
                     generic,
-                    formats,
+                    maxLogFormat,
                     engine,
                     heapBytes,
                     dataPath,
@@ -202,7 +202,7 @@ public record Node(
                 long nanoCpus,
                 long memoryBytes,
                 SortedMap<String, Long> generic,
-                int formats,
+                int maxLogFormat,
                 Optional<Engine> engine,
                 long heapBytes,
                 Optional<DataPath> dataPath,
@@ -215,7 +215,7 @@ public record Node(
                     nanoCpus,
                     memoryBytes,
                     generic,
-                    formats,
+                    maxLogFormat,
                     engine,
                     heapBytes,
                     dataPath,
@@ -231,7 +231,7 @@ public record Node(
                 long nanoCpus,
                 long memoryBytes,
                 SortedMap<String, Long> generic,
-                int formats,
+                int maxLogFormat,
                 Optional<Engine> engine,
                 long heapBytes,
                 Optional<DataPath> dataPath,
@@ -243,7 +243,7 @@ public record Node(
                     nanoCpus,
                     memoryBytes,
                     generic,
-                    formats,
+                    maxLogFormat,
                     engine,
                     heapBytes,
                     dataPath,
@@ -258,7 +258,7 @@ public record Node(
                 long nanoCpus,
                 long memoryBytes,
                 SortedMap<String, Long> generic,
-                int formats,
+                int maxLogFormat,
                 Optional<Engine> engine,
                 long heapBytes,
                 Optional<DataPath> dataPath) {
@@ -268,7 +268,7 @@ public record Node(
                     nanoCpus,
                     memoryBytes,
                     generic,
-                    formats,
+                    maxLogFormat,
                     engine,
                     heapBytes,
                     dataPath,
@@ -282,10 +282,10 @@ public record Node(
                 long nanoCpus,
                 long memoryBytes,
                 SortedMap<String, Long> generic,
-                int formats,
+                int maxLogFormat,
                 Optional<Engine> engine,
                 long heapBytes) {
-            this(hostname, platform, nanoCpus, memoryBytes, generic, formats, engine, heapBytes, Optional.empty());
+            this(hostname, platform, nanoCpus, memoryBytes, generic, maxLogFormat, engine, heapBytes, Optional.empty());
         }
 
         public Description(
@@ -294,9 +294,9 @@ public record Node(
                 long nanoCpus,
                 long memoryBytes,
                 SortedMap<String, Long> generic,
-                int formats,
+                int maxLogFormat,
                 Optional<Engine> engine) {
-            this(hostname, platform, nanoCpus, memoryBytes, generic, formats, engine, 0);
+            this(hostname, platform, nanoCpus, memoryBytes, generic, maxLogFormat, engine, 0);
         }
 
         public Description withHeap(long bytes) {
@@ -326,6 +326,12 @@ public record Node(
 
         public Description withVersion(String daemonVersion) {
             return NodeDescriptionCopy.of(this).version(daemonVersion).build();
+        }
+
+        /** @deprecated Use {@link #maxLogFormat}. */
+        @Deprecated
+        public int formats() {
+            return maxLogFormat;
         }
     }
 
@@ -368,12 +374,12 @@ public record Node(
     public boolean takesNewTasks() {
         return status.state() == State.READY
                 && availability == Availability.ACTIVE
-                && !behind()
+                && !isOutOfSync()
                 && !has(NodeCondition.Kind.DISK_FULL);
     }
 
     /** Whether the node is out of sync and the cluster no longer waits for it. */
-    public boolean behind() {
+    public boolean isOutOfSync() {
         return status.sync() == SyncState.EXCLUDED;
     }
 
@@ -414,5 +420,11 @@ public record Node(
 
     public Node withConditions(List<NodeCondition> other, Instant at) {
         return NodeCopy.of(this).updatedAt(at).conditions(other).build();
+    }
+
+    /** @deprecated Use {@link #isOutOfSync}. */
+    @Deprecated
+    public boolean behind() {
+        return isOutOfSync();
     }
 }

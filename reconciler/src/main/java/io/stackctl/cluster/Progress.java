@@ -14,16 +14,16 @@ public sealed interface Progress {
     /**
      * Slots are being updated to the service's spec version.
      *
-     * @param born the position in the Raft log at which the rollout began; tasks created earlier do not count toward
-     *     this rollout
+     * @param startPosition the position in the Raft log at which the rollout began; tasks created earlier do not count
+     *     toward this rollout
      * @param cause the cause of a rollback; empty for any other rollout
      * @param slots the number of slots that the rollout covers, for the failure ratio
      */
-    record Rolling(Direction direction, Instant startedAt, Birth born, Optional<RolloutCause> cause, int slots)
+    record Rolling(Direction direction, Instant startedAt, Birth startPosition, Optional<RolloutCause> cause, int slots)
             implements Progress {
         /** Creates a rollout whose cause is decoded from a status message. */
-        public Rolling(Direction direction, Instant startedAt, Birth born, int slots, Optional<String> why) {
-            this(direction, startedAt, born, why.map(LegacyText::rolloutCause), slots);
+        public Rolling(Direction direction, Instant startedAt, Birth startPosition, int slots, Optional<String> why) {
+            this(direction, startedAt, startPosition, why.map(LegacyText::rolloutCause), slots);
         }
 
         /** The status message of a rollback. */
@@ -36,24 +36,30 @@ public sealed interface Progress {
          * created are still monitored, still count against the update parallelism, and still count if they fail.
          */
         public Rolling goingOn(int slotCount) {
-            return new Rolling(Direction.FORWARD, startedAt, born, Optional.empty(), slotCount);
+            return new Rolling(Direction.FORWARD, startedAt, startPosition, Optional.empty(), slotCount);
+        }
+
+        /** @deprecated Use {@link #startPosition}. */
+        @Deprecated
+        public Birth born() {
+            return startPosition;
         }
     }
 
     /**
      * The rollout changes nothing until the user acts.
      *
-     * @param asked true if the user paused it, false if too many slots failed
+     * @param userRequested true if the user paused it, false if too many slots failed
      */
-    record Paused(Direction direction, RolloutCause cause, Instant at, boolean asked) implements Progress {
+    record Paused(Direction direction, RolloutCause cause, Instant at, boolean userRequested) implements Progress {
         /** Creates a pause caused by a failure. */
         public Paused(Direction direction, RolloutCause cause, Instant at) {
             this(direction, cause, at, false);
         }
 
         /** Creates a pause whose cause is decoded from a status message. */
-        public Paused(Direction direction, String why, Instant at, boolean asked) {
-            this(direction, LegacyText.rolloutCause(why), at, asked);
+        public Paused(Direction direction, String why, Instant at, boolean userRequested) {
+            this(direction, LegacyText.rolloutCause(why), at, userRequested);
         }
 
         /** Creates a pause caused by a failure, which is decoded from a status message. */
@@ -64,6 +70,12 @@ public sealed interface Progress {
         /** The status message. */
         public String why() {
             return cause.text();
+        }
+
+        /** @deprecated Use {@link #userRequested}. */
+        @Deprecated
+        public boolean asked() {
+            return userRequested;
         }
     }
 

@@ -217,11 +217,17 @@ public record Service(
     }
 
     /** Returns a copy that is marked for removal. */
-    public Service onTheWayOut(Instant at) {
+    public Service markedForRemoval(Instant at) {
         return ServiceCopy.of(this)
                 .progress(Progress.SETTLED)
                 .updatedAt(at)
                 .removing(true)
                 .build();
+    }
+
+    /** @deprecated Use {@link #markedForRemoval}. */
+    @Deprecated
+    public Service onTheWayOut(Instant at) {
+        return markedForRemoval(at);
     }
 }

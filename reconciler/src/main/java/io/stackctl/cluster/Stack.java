@@ -31,7 +31,13 @@ public record Stack(StackId id, String name, List<StackRevision> revisions, bool
     }
 
     /** Returns a copy that is marked for removal. */
-    public Stack onTheWayOut() {
+    public Stack markedForRemoval() {
         return new Stack(id, name, revisions, true);
+    }
+
+    /** @deprecated Use {@link #markedForRemoval}. */
+    @Deprecated
+    public Stack onTheWayOut() {
+        return markedForRemoval();
     }
 }

@@ -208,7 +208,7 @@ public record StackRevision(
     }
 
     /** Whether the revision's services are waiting for pre-deploy commands. */
-    public boolean waits() {
+    public boolean awaitsPreDeploy() {
         return result == Result.ROLLING && rest.isPresent();
     }
 
@@ -249,5 +249,11 @@ public record StackRevision(
                 older.configs,
                 Result.ROLLING,
                 Optional.empty());
+    }
+
+    /** @deprecated Use {@link #awaitsPreDeploy}. */
+    @Deprecated
+    public boolean waits() {
+        return awaitsPreDeploy();
     }
 }

@@ -21,8 +21,8 @@ import java.util.SortedMap;
  * @param container the engine's container ID
  * @param runningSince when the leader first learned that the task was running
  * @param hostPorts the host ports that the engine assigned for host-mode ports
- * @param halted whether the process has exited while the engine is unresponsive; the task serves no traffic and may
- *     later be reported as ended or lost
+ * @param processExited whether the process has exited while the engine is unresponsive; the task serves no traffic and
+ *     may later be reported as ended or lost
  * @param typedWarnings problems that do not stop the task, such as a limit that the engine does not enforce;
  *     at most {@link Limits#STATUS_WARNINGS}, each a sentence
  * @param anonymousVolumes the engine's names for the container's anonymous volumes, including those of the image, by path
@@ -37,7 +37,7 @@ public record Status(
         Optional<String> container,
         Optional<Instant> runningSince,
         List<HostPort> hostPorts,
-        boolean halted,
+        boolean processExited,
         List<TaskWarning> typedWarnings,
         SortedMap<String, String> anonymousVolumes) {
     /** The start of {@link #error} while a task that fails its health check keeps running. */
@@ -75,7 +75,7 @@ public record Status(
             Optional<String> container,
             Optional<Instant> runningSince,
             List<HostPort> hostPorts,
-            boolean halted,
+            boolean processExited,
             List<String> warnings,
             SortedMap<String, String> anonymousVolumes) {
         this(
@@ -87,7 +87,7 @@ public record Status(
                 container,
                 runningSince,
                 hostPorts,
-                halted,
+                processExited,
                 untypedWarnings(warnings),
                 anonymousVolumes);
     }
@@ -102,9 +102,20 @@ public record Status(
             Optional<String> container,
             Optional<Instant> runningSince,
             List<HostPort> hostPorts,
-            boolean halted,
+            boolean processExited,
             List<String> warnings) {
-        this(phase, at, message, error, exitCode, container, runningSince, hostPorts, halted, warnings, NO_VOLUMES);
+        this(
+                phase,
+                at,
+                message,
+                error,
+                exitCode,
+                container,
+                runningSince,
+                hostPorts,
+                processExited,
+                warnings,
+                NO_VOLUMES);
     }
 
     /** Creates a status without warnings. */
@@ -117,11 +128,11 @@ public record Status(
             Optional<String> container,
             Optional<Instant> runningSince,
             List<HostPort> hostPorts,
-            boolean halted) {
-        this(phase, at, message, error, exitCode, container, runningSince, hostPorts, halted, List.of());
+            boolean processExited) {
+        this(phase, at, message, error, exitCode, container, runningSince, hostPorts, processExited, List.of());
     }
 
-    /** Creates a status that is not {@code halted}. */
+    /** Creates a status in which {@code processExited} is false. */
     public Status(
             Phase phase,
             Instant at,
@@ -177,7 +188,7 @@ public record Status(
                 container,
                 runningSince,
                 hostPorts,
-                halted,
+                processExited,
                 warnings(),
                 anonymousVolumes);
     }
@@ -211,7 +222,7 @@ public record Status(
                 report.container.or(() -> container),
                 since,
                 report.hostPorts.isEmpty() ? hostPorts : report.hostPorts,
-                report.halted,
+                report.processExited,
                 report.typedWarnings,
                 report.anonymousVolumes.isEmpty() ? anonymousVolumes : report.anonymousVolumes);
     }
@@ -222,7 +233,7 @@ public record Status(
 
     /** Returns a copy that records that the process has exited while the engine is unresponsive. */
     public Status halt() {
-        return StatusCopy.of(this).halted(true).build();
+        return StatusCopy.of(this).processExited(true).build();
     }
 
     /** Returns a copy in a later phase, keeping the container details. */
@@ -236,7 +247,7 @@ public record Status(
                 .phase(later)
                 .at(when)
                 .activity(next)
-                .halted(false)
+                .processExited(false)
                 .build();
     }
 
@@ -257,5 +268,11 @@ public record Status(
 
     public Status withAnonymousVolumes(SortedMap<String, String> volumes) {
         return StatusCopy.of(this).anonymousVolumes(volumes).build();
+    }
+
+    /** @deprecated Use {@link #processExited}. */
+    @Deprecated
+    public boolean halted() {
+        return processExited;
     }
 }

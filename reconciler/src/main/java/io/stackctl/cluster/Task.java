@@ -29,7 +29,7 @@ public record Task(
         Desired desired,
         Status status,
         Serving serving,
-        Birth born,
+        Birth creationOrder,
         Instant createdAt,
         Optional<TaskId> after,
         Instant notBefore,
@@ -57,7 +57,7 @@ public record Task(
             Desired desired,
             Status status,
             Serving serving,
-            Birth born,
+            Birth creationOrder,
             Instant createdAt,
             Optional<TaskId> after,
             Instant notBefore,
@@ -74,7 +74,7 @@ public record Task(
                 desired,
                 status,
                 serving,
-                born,
+                creationOrder,
                 createdAt,
                 after,
                 notBefore,
@@ -94,7 +94,7 @@ public record Task(
             Desired desired,
             Status status,
             Serving serving,
-            Birth born,
+            Birth creationOrder,
             Instant createdAt,
             Optional<TaskId> after,
             Instant notBefore,
@@ -103,8 +103,22 @@ public record Task(
             Optional<String> waiting,
             Revision placed) {
         this(
-                key, version, slot, node, desired, status, serving, born, createdAt, after, notBefore, attempts,
-                addresses, waiting, placed, false);
+                key,
+                version,
+                slot,
+                node,
+                desired,
+                status,
+                serving,
+                creationOrder,
+                createdAt,
+                after,
+                notBefore,
+                attempts,
+                addresses,
+                waiting,
+                placed,
+                false);
     }
 
     /** Creates a task whose placement affects no other node. */
@@ -116,7 +130,7 @@ public record Task(
             Desired desired,
             Status status,
             Serving serving,
-            Birth born,
+            Birth creationOrder,
             Instant createdAt,
             Optional<TaskId> after,
             Instant notBefore,
@@ -131,7 +145,7 @@ public record Task(
                 desired,
                 status,
                 serving,
-                born,
+                creationOrder,
                 createdAt,
                 after,
                 notBefore,
@@ -158,7 +172,7 @@ public record Task(
     }
 
     /** Whether the managers still want the task to run or to complete. */
-    public boolean wanted() {
+    public boolean shouldRun() {
         return desired.compareTo(Desired.COMPLETE) <= 0;
     }
 
@@ -166,14 +180,14 @@ public record Task(
      * Whether the task is wanted and not being taken out of service. Such a task fills its slot; a slot can have two
      * during a replacement.
      */
-    public boolean staying() {
-        return wanted() && !going();
+    public boolean occupiesSlot() {
+        return shouldRun() && !isTerminating();
     }
 
     /**
      * Whether the task was permanently removed from the load balancers and will be stopped once no traffic reaches it.
      */
-    public boolean going() {
+    public boolean isTerminating() {
         return switch (serving) {
             case Serving.Leaving _, Serving.Draining _ -> true;
             case Serving.Pending _, Serving.In _, Serving.Out _ -> false;
@@ -188,7 +202,7 @@ public record Task(
     /**
      * Whether the task is waiting for its next periodic run: the previous run succeeded, and the delay has not elapsed.
      */
-    public boolean rests(Instant now) {
+    public boolean awaitsNextRun(Instant now) {
         return desired == Desired.READY
                 && alive()
                 && attempts.total() > 0
@@ -212,7 +226,7 @@ public record Task(
     }
 
     /** Returns why the task is not scheduled or cannot start, including a volume that its agent does not find. */
-    public Optional<String> obstacle() {
+    public Optional<String> blockedMessage() {
         return isVolumeMissing() ? status.error() : waiting();
     }
 
@@ -223,7 +237,7 @@ public record Task(
 
     /** Returns why the task is waiting for a node-local volume; empty if it is not. */
     public Optional<String> volumeWait() {
-        if (!staying()) {
+        if (!occupiesSlot()) {
             return Optional.empty();
         }
         if (isVolumeMissing()) {
@@ -241,7 +255,7 @@ public record Task(
     }
 
     /** Returns a copy with the given desired state. */
-    public Task wanting(Desired other) {
+    public Task withDesiredState(Desired other) {
         return TaskCopy.of(this).desired(other).build();
     }
 
@@ -263,7 +277,7 @@ public record Task(
                 .build();
     }
 
-    /** Returns a copy with the status replaced. Unlike {@link #hearing}, it neither checks nor merges the status. */
+    /** Returns a copy with the status replaced. Unlike {@link #applyStatusReport}, it neither checks nor merges the status. */
     public Task reporting(Status other) {
         return TaskCopy.of(this).status(other).build();
     }
@@ -273,7 +287,7 @@ public record Task(
      * or the task has already ended. An ended task can still report anonymous volumes, which earlier daemon versions
      * did not report. {@code report.at()} is the time at which the leader received it.
      */
-    public Optional<Task> hearing(Status report) {
+    public Optional<Task> applyStatusReport(Status report) {
         if (!alive()
                 && status.anonymousVolumes().isEmpty()
                 && !report.anonymousVolumes().isEmpty()) {
@@ -327,5 +341,53 @@ public record Task(
     /** Marks the task to be replaced on another node. */
     public Task leavingForBalance() {
         return TaskCopy.of(this).moving(true).build();
+    }
+
+    /** @deprecated Use {@link #creationOrder}. */
+    @Deprecated
+    public Birth born() {
+        return creationOrder;
+    }
+
+    /** @deprecated Use {@link #shouldRun}. */
+    @Deprecated
+    public boolean wanted() {
+        return shouldRun();
+    }
+
+    /** @deprecated Use {@link #occupiesSlot}. */
+    @Deprecated
+    public boolean staying() {
+        return occupiesSlot();
+    }
+
+    /** @deprecated Use {@link #isTerminating}. */
+    @Deprecated
+    public boolean going() {
+        return isTerminating();
+    }
+
+    /** @deprecated Use {@link #awaitsNextRun}. */
+    @Deprecated
+    public boolean rests(Instant now) {
+        return awaitsNextRun(now);
+    }
+
+    /** @deprecated Use {@link #blockedMessage}. */
+    @Deprecated
+    public Optional<String> obstacle() {
+        return blockedMessage();
+    }
+
+    /** @deprecated Use {@link #withDesiredState}. */
+    @Deprecated
+    public Task wanting(Desired other) {
+        return withDesiredState(other);
+    }
+
+    /** @deprecated Use {@link #applyStatusReport}. */
+    @Deprecated
+    public Optional<Task> hearing(Status report) {
+        return applyStatusReport(report);
     }
 }

@@ -75,7 +75,7 @@ public record TaskTable(
 
     private static boolean affectSameCounts(Task one, Task other) {
         return one.alive() == other.alive()
-                && one.wanted() == other.wanted()
+                && one.shouldRun() == other.shouldRun()
                 && one.node().equals(other.node())
                 && one.addresses().equals(other.addresses());
     }
@@ -92,7 +92,7 @@ public record TaskTable(
                     ? networks.without(address.network())
                     : networks.with(address.network(), services);
         }
-        var nodes = task.node().filter(_ -> task.wanted()).map(node -> plus(wantedByNode, node, change));
+        var nodes = task.node().filter(_ -> task.shouldRun()).map(node -> plus(wantedByNode, node, change));
         return new TaskTable(byService, nodes.orElse(wantedByNode), networks);
     }
 

@@ -111,7 +111,7 @@ public record Trust(
     }
 
     /** The root certificates that nodes trust: the current root and, during a rotation, the new root. */
-    public String believed() {
+    public String trustedRoots() {
         return root + rotation.map(Rotation::root).orElse("");
     }
 
@@ -180,5 +180,11 @@ public record Trust(
                 unlockKey,
                 clients.stream().filter(client -> client.root.equals(digest)).toList(),
                 federation);
+    }
+
+    /** @deprecated Use {@link #trustedRoots}. */
+    @Deprecated
+    public String believed() {
+        return trustedRoots();
     }
 }

@@ -52,7 +52,7 @@ public final class NetworkDetails {
                                         ipv6Subnet.toString(),
                                         "",
                                         ipv6Subnet
-                                                .beside(gateway(subnet, spec, nodeGateway))
+                                                .deriveFrom(gateway(subnet, spec, nodeGateway))
                                                 .toString()))));
     }
 

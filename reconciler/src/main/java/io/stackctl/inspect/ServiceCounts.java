@@ -27,11 +27,12 @@ public record ServiceCounts(long running, long wanted, long completed) {
     public static ServiceCounts of(Mode mode, SpecVersion version, List<Task> tasks, Collection<NodeId> down) {
         long running = tasks.stream()
                 .filter(task -> task.phase() == Phase.RUNNING
-                        && !task.status().halted()
+                        && !task.status().processExited()
                         && !task.status().unhealthy()
                         && task.node().filter(down::contains).isEmpty())
                 .count();
-        long staying = tasks.stream().filter(Task::staying).filter(Task::alive).count();
+        long staying =
+                tasks.stream().filter(Task::occupiesSlot).filter(Task::alive).count();
         long completed = tasks.stream()
                 .filter(task -> task.phase() == Phase.COMPLETE && task.version().equals(version))
                 .count();

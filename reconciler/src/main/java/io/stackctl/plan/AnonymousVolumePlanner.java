@@ -62,7 +62,7 @@ final class AnonymousVolumePlanner {
         // Volumes that the engine named get stackctl's names only when their tasks are replaced, so force an update.
         boolean needsForcedUpdate = generation == 0
                 && withPersistentVolumes.keepsTasksOf(running)
-                && tasksWithEngineNamedVolumes(draft, live).anyMatch(Task::staying)
+                && tasksWithEngineNamedVolumes(draft, live).anyMatch(Task::occupiesSlot)
                 && !mounted.isEmpty();
         return needsForcedUpdate
                 ? withPersistentVolumes.withForceUpdate(withPersistentVolumes.forceUpdate() + 1)

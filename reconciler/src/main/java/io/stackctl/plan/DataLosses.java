@@ -150,7 +150,7 @@ final class DataLosses {
     private List<ServiceSpec> specsInUse(Service live) {
         List<SpecKey> keys = new ArrayList<>(List.of(live.spec()));
         for (Task task : state.tasks().of(live.id())) {
-            if (task.staying() && !keys.contains(task.spec())) {
+            if (task.occupiesSlot() && !keys.contains(task.spec())) {
                 keys.add(task.spec());
             }
         }

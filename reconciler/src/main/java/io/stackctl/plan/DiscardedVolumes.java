@@ -59,7 +59,7 @@ final class DiscardedVolumes {
         }
         var nodes = new TreeMap<String, SortedSet<String>>();
         Place.all(state.tasks().of(live.id())).stream()
-                .flatMap(place -> Stream.concat(place.staying().stream(), place.givenUp().stream()))
+                .flatMap(place -> Stream.concat(place.occupants().stream(), place.finalAttempt().stream()))
                 .forEach(task -> task.status().anonymousVolumes().forEach((path, name) -> {
                     if (AnonymousVolumes.isEngineName(name) && discarded.test(task, path)) {
                         nodes.computeIfAbsent(path, _ -> new TreeSet<>())

@@ -115,8 +115,8 @@ final class FixedAddressCheck {
             if (reason.isPresent() && isPruned(other)) {
                 // Remove the pruned service now to avoid a deadlock: pruning normally waits for the rollout, and the
                 // rollout would wait for this address.
-                draft.changes.add(
-                        new Change.PutService(other.onTheWayOut(draft.context().now())));
+                draft.changes.add(new Change.PutService(
+                        other.markedForRemoval(draft.context().now())));
             } else if (reason.isPresent()) {
                 return reason;
             }
@@ -142,7 +142,7 @@ final class FixedAddressCheck {
         boolean held = after.tasks()
                 .of(other.id())
                 .values()
-                .filter(task -> task.alive() && task.staying() && spec.keepsTasksOf(after.spec(task.spec())))
+                .filter(task -> task.alive() && task.occupiesSlot() && spec.keepsTasksOf(after.spec(task.spec())))
                 .anyMatch(task -> task.addresses().contains(new TaskAddress(network.id(), address)));
         return held ? Optional.of(inUse("a task of service " + other.name())) : Optional.empty();
     }

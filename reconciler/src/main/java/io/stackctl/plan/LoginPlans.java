@@ -61,7 +61,7 @@ public final class LoginPlans {
                 .or(() -> after.stacks()
                         .values()
                         .filter(stack -> !stack.removing())
-                        .flatMap(stack -> stack.current().filter(StackRevision::waits).stream())
+                        .flatMap(stack -> stack.current().filter(StackRevision::awaitsPreDeploy).stream())
                         .flatMap(revision -> revision.services().values().stream())
                         .filter(key -> after.spec(key).name().equals(name))
                         .map(SpecKey::service)

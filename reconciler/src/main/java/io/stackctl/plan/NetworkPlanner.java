@@ -96,7 +96,7 @@ final class NetworkPlanner {
             draft.refusals.add(new Refusal.NetworkInUse(live.name(), fields, users));
             return;
         }
-        draft.changes.add(new Change.PutNetwork(live.onTheWayOut()));
+        draft.changes.add(new Change.PutNetwork(live.markedForRemoval()));
         create(wanted);
         draft.steps.add(new PlanStep.Change(subject, fields, new Effect.Remade()));
     }

@@ -99,7 +99,9 @@ public final class NetworkPlans {
                 .orElseGet(() -> new Outcome.Accepted(
                         live,
                         StackRemoval.withEmptyStack(
-                                state, live.stack().filter(_ -> stepwise), new Change.PutNetwork(live.onTheWayOut()))));
+                                state,
+                                live.stack().filter(_ -> stepwise),
+                                new Change.PutNetwork(live.markedForRemoval()))));
     }
 
     private static Optional<Refusal> checkRevisions(ClusterState state, Network live, boolean stepwise) {

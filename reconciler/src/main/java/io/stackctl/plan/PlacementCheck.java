@@ -46,7 +46,7 @@ final class PlacementCheck {
                         : service.name().equals(source.get()))
                 .filter(service -> !after.spec(service).mode().job())
                 .flatMap(service -> after.tasks().of(service.id()).values())
-                .filter(task -> task.alive() && task.staying())
+                .filter(task -> task.alive() && task.occupiesSlot())
                 .toList();
         var pinned = new VolumeScheduler(after).onlyNode(after, spec, new Slot.Replica(1));
         requireCapacity(

@@ -84,7 +84,7 @@ final class PortConflicts {
     private void removePrunedService(PortClaim other) {
         if (removedServices.add(other.holder().id())) {
             draft.changes.add(new Change.PutService(
-                    other.holder().onTheWayOut(draft.context().now())));
+                    other.holder().markedForRemoval(draft.context().now())));
         }
     }
 

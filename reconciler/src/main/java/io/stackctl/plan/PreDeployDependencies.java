@@ -36,7 +36,7 @@ public final class PreDeployDependencies {
     }
 
     static boolean isNew(Release release, SpecKey key) {
-        return release.fallback()
+        return release.rollbackTarget()
                 .flatMap(before -> Release.key(before, key.service()))
                 .isEmpty();
     }

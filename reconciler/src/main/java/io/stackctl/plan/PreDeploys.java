@@ -59,8 +59,8 @@ final class PreDeploys {
         var changes = new ArrayList<Change>();
         Owners.services(draft.state(), draft.stackId())
                 .filter(Service::preDeploy)
-                .forEach(old -> changes.add(
-                        new Change.PutService(old.onTheWayOut(draft.context().now()))));
+                .forEach(old -> changes.add(new Change.PutService(
+                        old.markedForRemoval(draft.context().now()))));
         draft.changes.stream()
                 .filter(change -> servicesWithCommands.isEmpty() || !(change instanceof Change.PutService))
                 .forEach(changes::add);

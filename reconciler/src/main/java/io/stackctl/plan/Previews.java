@@ -124,7 +124,7 @@ final class Previews {
     private List<PlacementPreview.Volume> volumes(ClusterState withLocations) {
         return draft.planned.stream()
                 .flatMap(planned -> VolumeMount.of(planned.spec()).stream())
-                .filter(VolumeMount::pins)
+                .filter(VolumeMount::pinsToNode)
                 .map(VolumeMount::name)
                 .distinct()
                 .sorted()

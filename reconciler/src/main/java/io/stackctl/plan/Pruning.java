@@ -39,7 +39,7 @@ public final class Pruning {
                     && !service.preDeploy()
                     && service.stack().filter(settled::containsKey).isPresent()
                     && !services.contains(service.id())) {
-                changes.add(new Change.PutService(service.onTheWayOut(now)));
+                changes.add(new Change.PutService(service.markedForRemoval(now)));
             }
         }
         var after = state.with(changes);
@@ -49,7 +49,7 @@ public final class Pruning {
                     && revision.isPresent()
                     && !isNeededByRevision(state, network)
                     && ObjectUsage.of(after).ofNetwork(network.name()).isEmpty()) {
-                changes.add(new Change.PutNetwork(network.onTheWayOut()));
+                changes.add(new Change.PutNetwork(network.markedForRemoval()));
             }
         }
         return changes;

@@ -8,12 +8,12 @@ import java.util.stream.Collectors;
 /** One reason that a request was refused. A refused request changes nothing. */
 public sealed interface Refusal {
     /** A user-facing sentence that states the problem and the remedy. */
-    String sentence();
+    String message();
 
     /** The name is in use. {@code owner} is the stack that owns the object; empty if it belongs to no stack. */
     record NameTaken(Subject subject, Optional<String> owner) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return "%s \"%s\" already exists and %s; choose another name"
                             .formatted(
                                     subject.kind().text(),
@@ -30,7 +30,7 @@ public sealed interface Refusal {
      */
     record SecondWriter(String service, String leftover, String storage) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return ("service \"%s\" would write %s while service \"%s\", which is no longer in the compose file, keeps writing it;"
                             + " deploy with --prune if the service was renamed, or deploy both together if they share the data")
                     .formatted(service, storage, leftover);
@@ -40,7 +40,7 @@ public sealed interface Refusal {
     /** The object to create already exists. The first part of the message is Docker's. */
     record AlreadyExists(Subject subject, Optional<String> owner) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return "%s %s already exists%s"
                     .formatted(
                             subject.kind() == ObjectKind.NETWORK
@@ -58,7 +58,7 @@ public sealed interface Refusal {
      */
     record ExternalMissing(Subject subject, Optional<String> nearest) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             var head = "%s \"%s\" is declared as external, but could not be found"
                     .formatted(subject.kind().text(), subject.name());
             return subject.kind() == ObjectKind.NETWORK && nearest.isEmpty()
@@ -72,7 +72,7 @@ public sealed interface Refusal {
     /** A command references an object that does not exist. */
     record Unknown(Subject subject, Optional<String> nearest) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             var head = switch (subject.kind()) {
                 case SERVICE -> "no such service: " + subject.name();
                 case NETWORK -> "network " + subject.name() + " not found";
@@ -100,7 +100,7 @@ public sealed interface Refusal {
         }
 
         @Override
-        public String sentence() {
+        public String message() {
             var portKind = switch (mode) {
                 case INGRESS -> "an ingress port";
                 case HOST -> "a host-published port";
@@ -118,7 +118,7 @@ public sealed interface Refusal {
     /** A service's mode cannot be changed. */
     record ModeChange(String service, String from, String to) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return ("service mode change is not allowed: \"%s\" is %s and cannot become %s; give the service another"
                             + " name, or remove it first")
                     .formatted(service, from, to);
@@ -131,7 +131,7 @@ public sealed interface Refusal {
      */
     record OutOfSequence(String service) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return "update out of sequence: service %s was changed concurrently; run the command again"
                     .formatted(service);
         }
@@ -140,7 +140,7 @@ public sealed interface Refusal {
     /** The service has no previous spec. The first part of the message is Docker's. */
     record NoPreviousSpec(String service) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return "service %s does not have a previous spec to roll back to".formatted(service);
         }
     }
@@ -154,7 +154,7 @@ public sealed interface Refusal {
         }
 
         @Override
-        public String sentence() {
+        public String message() {
             return switch (wish) {
                 case MAKE -> "operation is not permitted on predefined " + network + " network";
                 case REMOVE -> network + " is a pre-defined network and cannot be removed";
@@ -165,7 +165,7 @@ public sealed interface Refusal {
     /** The requested addresses are not valid for the network. */
     record UnfitAddresses(String network, String why) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return "network \"%s\": %s".formatted(network, why);
         }
     }
@@ -173,7 +173,7 @@ public sealed interface Refusal {
     /** A driver option of the network is invalid or unsupported. */
     record UnfitOption(String network, String why) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return "network \"%s\": %s".formatted(network, why);
         }
     }
@@ -186,7 +186,7 @@ public sealed interface Refusal {
         }
 
         @Override
-        public String sentence() {
+        public String message() {
             var paths = fields.stream().map(FieldChange::path).collect(Collectors.joining(", "));
             return ("network \"%s\" cannot be changed (%s) while it is in use by %s; give the network another "
                             + "name, or remove those services first")
@@ -201,7 +201,7 @@ public sealed interface Refusal {
         }
 
         @Override
-        public String sentence() {
+        public String message() {
             return "%s '%s' is in use by the following %s: %s"
                     .formatted(
                             subject.kind().text(),
@@ -214,7 +214,7 @@ public sealed interface Refusal {
     /** A retained stack revision needs the object for a rollback. */
     record NeededByRevision(Subject subject, String stack, long revision) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return ("%s '%s' belongs to stack \"%s\" and is needed by its revision %d; it is removed together "
                             + "with the stack")
                     .formatted(subject.kind().text(), subject.name(), stack, revision);
@@ -224,7 +224,7 @@ public sealed interface Refusal {
     /** The content of a secret or config is neither in the cluster nor in the request. */
     record ContentMissing(Subject subject) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return "the content of %s \"%s\" is missing from the request; deploy again"
                     .formatted(subject.kind().text(), subject.name());
         }
@@ -240,7 +240,7 @@ public sealed interface Refusal {
         }
 
         @Override
-        public String sentence() {
+        public String message() {
             return UnplaceableText.of(List.of(this));
         }
     }
@@ -248,7 +248,7 @@ public sealed interface Refusal {
     /** The current plan differs from the reviewed plan. {@code now} is the ID of the current plan. */
     record StalePlan(String stack, String reviewed, String now) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return ("plan %s of stack \"%s\" is stale: the files, the options, an image or the cluster changed "
                             + "since it was created (the plan is now %s); nothing was changed, review it again with "
                             + "stackctl diff")
@@ -259,7 +259,7 @@ public sealed interface Refusal {
     /** A pre-deploy command of an earlier deploy, such as a migration, has not finished. */
     record PreDeployRuns(String stack, long revision) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return ("revision %d of stack \"%s\" is still running its x-pre-deploy commands; wait for them, or cancel the deploy with: stackctl abort"
                             + " %2$s (for a first deploy: stackctl rm %2$s)")
                     .formatted(revision, stack);
@@ -269,7 +269,7 @@ public sealed interface Refusal {
     /** A name or port that an unfinished release will need, or needs in order to roll back. */
     record Reserved(String what, String service, String stack, long revision) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return "%s is reserved for service %s by revision %d of stack \"%s\" until that stack's release has finished; wait for it, or promote or abort it"
                     .formatted(what, service, revision, stack);
         }
@@ -281,7 +281,7 @@ public sealed interface Refusal {
      */
     record PreDeployIsFixed(String service) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return ("service %s runs an x-pre-deploy command and cannot be changed; remove it to fail the deploy, "
                             + "or deploy again with a different command")
                     .formatted(service);
@@ -295,7 +295,7 @@ public sealed interface Refusal {
         }
 
         @Override
-        public String sentence() {
+        public String message() {
             return "stack \"%s\" has no revision %d; available revisions: %s"
                     .formatted(
                             stack,
@@ -307,7 +307,7 @@ public sealed interface Refusal {
     /** There is no earlier settled revision to roll back to. */
     record NothingToGoBackTo(String stack) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return ("stack \"%s\" has no earlier settled revision to roll back to; list its revisions with "
                             + "stackctl history, and choose one with --to")
                     .formatted(stack);
@@ -317,7 +317,7 @@ public sealed interface Refusal {
     /** The rollback target needs an object that no longer exists. */
     record RevisionNeeds(String stack, long revision, Subject missing) implements Refusal {
         @Override
-        public String sentence() {
+        public String message() {
             return "revision %d of stack \"%s\" needs %s, which no longer exists; nothing was changed"
                     .formatted(revision, stack, missing);
         }
@@ -326,5 +326,11 @@ public sealed interface Refusal {
     private static String didYouMean(Optional<String> nearest, String otherwise) {
         return nearest.map(name -> "; did you mean \"" + name + "\"?")
                 .orElse(otherwise.isEmpty() ? "" : "; " + otherwise);
+    }
+
+    /** @deprecated Use {@link #message}. */
+    @Deprecated
+    default String sentence() {
+        return message();
     }
 }

@@ -64,7 +64,7 @@ public final class ReleaseCancellation {
                                 .of(job.id())
                                 .values()
                                 .noneMatch(task -> task.desired() == Desired.COMPLETE))
-                .forEach(job -> changes.add(new Change.PutService(job.onTheWayOut(now))));
+                .forEach(job -> changes.add(new Change.PutService(job.markedForRemoval(now))));
         var base = revisionToRestore(release);
         if (base.isEmpty()) {
             changes.add(new Change.PutStack(stack));
@@ -95,7 +95,7 @@ public final class ReleaseCancellation {
                 .skip(1)
                 .findFirst()
                 .filter(before -> before.result() != StackRevision.Result.FAILED)
-                .or(release::fallback);
+                .or(release::rollbackTarget);
     }
 
     private static Planned restore(RevisionPlanner planner, Release release, Stack stack, StackRevision base) {

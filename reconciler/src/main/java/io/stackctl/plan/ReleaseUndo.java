@@ -51,7 +51,7 @@ public final class ReleaseUndo {
      */
     public static Planned automatic(Release release, Instant now, Ids ids, Birth born) {
         long failed = release.revision().number();
-        long target = release.fallback().orElseThrow().number();
+        long target = release.rollbackTarget().orElseThrow().number();
         Optional<ServiceFailure> failure = latestFailure(release);
         String message = "revision " + failed + " failed"
                 + failure.map(found -> ": service " + found.service() + ": "
@@ -74,7 +74,7 @@ public final class ReleaseUndo {
     }
 
     private Planned plan() {
-        var target = release.fallback().orElseThrow();
+        var target = release.rollbackTarget().orElseThrow();
         target.services().values().forEach(this::restore);
         for (var live : planner.unplannedServices()) {
             // If the release failed after its pre-deploy job had run, keep that job for its logs.
@@ -141,7 +141,7 @@ public final class ReleaseUndo {
     private boolean isHeldByRelease(Service live, SpecKey restored) {
         return isPausedOrInCanary(live)
                 && (release.changes(live.id())
-                        || release.drives(live)
+                        || release.controlsRolloutOf(live)
                         || live.spec().equals(restored));
     }
 
@@ -175,7 +175,7 @@ public final class ReleaseUndo {
         var now = planner.draft.context().now();
         ownFailure(live)
                 .ifPresent(reason -> planner.draft.changes.add(
-                        new Change.PutService(live.onTheWayOut(now).with(new Progress.RolledBack(reason, now)))));
+                        new Change.PutService(live.markedForRemoval(now).with(new Progress.RolledBack(reason, now)))));
     }
 
     private Optional<RolloutCause> ownFailure(Service live) {
@@ -203,7 +203,7 @@ public final class ReleaseUndo {
     private static Optional<ServiceFailure> failure(String service, Progress progress) {
         return switch (progress) {
             case Progress.Paused paused
-            when !paused.asked() -> Optional.of(new ServiceFailure(service, paused.cause(), true, paused.at()));
+            when !paused.userRequested() -> Optional.of(new ServiceFailure(service, paused.cause(), true, paused.at()));
             case Progress.Rolling rolling ->
                 rolling.cause().map(cause -> new ServiceFailure(service, cause, false, rolling.startedAt()));
             case Progress.RolledBack(var cause, var at) -> Optional.of(new ServiceFailure(service, cause, false, at));

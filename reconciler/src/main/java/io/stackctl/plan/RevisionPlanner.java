@@ -148,7 +148,7 @@ final class RevisionPlanner {
     /** Unless {@code immediately} is set, the service is pruned when the revision has settled. */
     void remove(Service live, boolean immediately) {
         if (immediately) {
-            draft.changes.add(new Change.PutService(live.onTheWayOut(now)));
+            draft.changes.add(new Change.PutService(live.markedForRemoval(now)));
         }
         if (!live.preDeploy()) {
             draft.steps.add(new PlanStep.Remove(

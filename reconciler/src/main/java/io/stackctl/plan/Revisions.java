@@ -45,7 +45,7 @@ final class Revisions {
         var kept = new ArrayList<>(revisions);
         // While the newest revision waits for pre-deploy commands, also keep its predecessor: the stack returns to it
         // if a command fails.
-        int needed = Math.min(revisions.size(), revisions.getLast().waits() ? 2 : 1);
+        int needed = Math.min(revisions.size(), revisions.getLast().awaitsPreDeploy() ? 2 : 1);
         if (settled.filter(fallback -> dropsServiceOf(fallback, revisions.getLast()))
                 .isPresent()) {
             // Keep all revisions since the last settled one. A rollback needs them to tell whether a missing service

@@ -132,7 +132,9 @@ final class ServiceFields {
         var published = port.published().map(number -> Integer.toString(number)).orElse("chosen by the cluster");
         var text = port.hostAddress().map(address -> address + ":").orElse("")
                 + published
-                + port.park().map(time -> ", x-park " + Fields.duration(time)).orElse("")
+                + port.parkTimeout()
+                        .map(time -> ", x-park " + Fields.duration(time))
+                        .orElse("")
                 + (port.proxyProtocol() ? ", x-publish proxy_protocol v2" : "");
         switch (port.mode()) {
             case INGRESS ->

@@ -86,7 +86,7 @@ public final class ServicePlans {
     /** The warning for a change that becomes part of an unfinished release; empty for any other change. */
     public static Optional<String> warning(ClusterState before, Outcome.Accepted accepted) {
         return Release.of(before, accepted.service())
-                .filter(release -> release.fallback().isPresent())
+                .filter(release -> release.rollbackTarget().isPresent())
                 .filter(release -> accepted.changes().stream()
                         .anyMatch(change -> change instanceof Change.PutStack(var stack)
                                 && stack.revisions().getLast().number()
@@ -192,7 +192,7 @@ public final class ServicePlans {
 
     /** The service is deleted with its last task, but its name is free immediately. */
     public static Outcome.Accepted remove(Service live, PlanContext context) {
-        var removing = live.onTheWayOut(context.now());
+        var removing = live.markedForRemoval(context.now());
         return new Outcome.Accepted(removing, List.of(), List.of(new Change.PutService(removing)));
     }
 

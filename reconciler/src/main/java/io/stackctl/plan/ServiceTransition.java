@@ -71,7 +71,7 @@ record ServiceTransition(
                         .map(slots -> slots > live.canary().get())
                         .orElse(true);
         boolean awaitsPromotion = live.progress() instanceof Progress.Paused paused
-                && paused.asked()
+                && paused.userRequested()
                 && live.canary().isPresent();
         return allowsMore || (live.progress() instanceof Progress.Paused && !awaitsPromotion);
     }
@@ -95,7 +95,7 @@ record ServiceTransition(
             case Progress.Settled settled when !replacesTasks && !restarts && !scalesUpProject -> settled;
             case Progress.Rolling rolling
             when !replacesTasks && !restarts -> rolling.goingOn(TaskCounts.wanted(state, wanted));
-            case Progress.Paused paused when !replacesTasks && paused.asked() && !stackDeploy -> paused;
+            case Progress.Paused paused when !replacesTasks && paused.userRequested() && !stackDeploy -> paused;
             case Progress _ -> newRollout(wanted);
         };
         // If the previous spec differs only in its replica count, make the current spec the rollback target, so that a

@@ -92,7 +92,7 @@ public final class StackRemoval {
     }
 
     private Outcome plan(Instant now) {
-        changes.add(new Change.PutStack(stack.onTheWayOut()));
+        changes.add(new Change.PutStack(stack.markedForRemoval()));
         Owners.members(state, stack).forEach(service -> remove(service, now));
         Owners.networks(state).filter(network -> isOwned(network.stack())).forEach(this::remove);
         removeContents(ObjectKind.SECRET);
@@ -107,14 +107,14 @@ public final class StackRemoval {
     private void remove(Service service, Instant now) {
         int tasks = (int) TaskCounts.live(state, service).count();
         addStep(Subject.of(service), tasks);
-        changes.add(new Change.PutService(service.onTheWayOut(now)));
+        changes.add(new Change.PutService(service.markedForRemoval(now)));
     }
 
     private void remove(Network network) {
         var subject = Subject.of(network);
         refuseIfUsed(subject, externalUsage().ofNetwork(network.name()));
         addStep(subject, 0);
-        changes.add(new Change.PutNetwork(network.onTheWayOut()));
+        changes.add(new Change.PutNetwork(network.markedForRemoval()));
     }
 
     private void removeContents(ObjectKind kind) {

@@ -56,7 +56,7 @@ public final class StackRollback {
 
     /** Empty if there is no revision to return to. */
     private static Optional<Planned> toPrevious(RevisionPlanner planner, Release release) {
-        Optional<StackRevision> lastSettled = release.fallback();
+        Optional<StackRevision> lastSettled = release.rollbackTarget();
         return switch (release.on(ReleaseOperation.ROLLBACK)) {
             case CANCEL -> ReleaseCancellation.abort(planner, release);
             case UNDO -> lastSettled.map(target -> ReleaseUndo.requested(planner, release, cause(target)));
@@ -89,7 +89,7 @@ public final class StackRollback {
 
     private static boolean isInEffect(Stack stack, StackRevision revision) {
         boolean isCurrent = stack.revisions().getLast().number() == revision.number();
-        return isCurrent && revision.result() != StackRevision.Result.FAILED && !revision.waits();
+        return isCurrent && revision.result() != StackRevision.Result.FAILED && !revision.awaitsPreDeploy();
     }
 
     private static void restoreService(RevisionPlanner planner, Restoration restoration, RolloutCause cause) {

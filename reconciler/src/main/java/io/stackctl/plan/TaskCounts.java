@@ -47,6 +47,6 @@ public final class TaskCounts {
         var slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
         return slots.kept().stream()
                 .flatMap(place -> place.tasks().stream())
-                .filter(task -> task.alive() && task.wanted());
+                .filter(task -> task.alive() && task.shouldRun());
     }
 }

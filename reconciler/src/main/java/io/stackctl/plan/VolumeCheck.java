@@ -66,7 +66,7 @@ final class VolumeCheck {
             var slots = slots(after, service);
             for (var slot : slots) {
                 var created = VolumeMount.of(spec, slot).stream()
-                        .filter(mount -> mount.pins() && VolumeReasons.isNew(after, mount.name()))
+                        .filter(mount -> mount.pinsToNode() && VolumeReasons.isNew(after, mount.name()))
                         .map(VolumeMount::name)
                         .toList();
                 if (created.isEmpty()
@@ -120,7 +120,7 @@ final class VolumeCheck {
                 .filter(service -> draft.planned.stream()
                         .noneMatch(planned -> planned.after().id().equals(service.id())))
                 .<Change>map(service -> new Change.PutService(
-                        service.onTheWayOut(draft.context().now())))
+                        service.markedForRemoval(draft.context().now())))
                 .toList());
     }
 

@@ -21,7 +21,7 @@ final class VolumeSharing {
         var users = new TreeMap<String, SortedSet<String>>();
         for (var planned : draft.planned) {
             var mounts = VolumeMount.of(planned.spec()).stream()
-                    .filter(VolumeMount::pins)
+                    .filter(VolumeMount::pinsToNode)
                     .toList();
             mounts.forEach(mount -> users.computeIfAbsent(mount.name(), _ -> new TreeSet<>())
                     .add(planned.spec().name()));

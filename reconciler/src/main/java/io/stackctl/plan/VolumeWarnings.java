@@ -92,8 +92,9 @@ final class VolumeWarnings {
             var nodes = new TreeSet<String>();
             var differences = new TreeSet<String>();
             tasks.forEach((node, created) -> {
-                var changedOptions =
-                        use.volume().maker().differences(created.definition().maker());
+                var changedOptions = use.volume()
+                        .effectiveDriver()
+                        .differences(created.definition().effectiveDriver());
                 if (!changedOptions.isEmpty()) {
                     nodes.add(PlacementCheck.nodeName(after.nodes().get(node)));
                     differences.addAll(changedOptions);
@@ -142,7 +143,7 @@ final class VolumeWarnings {
     }
 
     private static FirstUse earlier(FirstUse first, FirstUse second) {
-        return first.task().born().compareTo(second.task().born()) <= 0 ? first : second;
+        return first.task().creationOrder().compareTo(second.task().creationOrder()) <= 0 ? first : second;
     }
 
     /** Warns if a service stores data on a node's local disk but may be scheduled on other nodes. */

@@ -49,7 +49,7 @@ public final class WaitingRevision {
      */
     public static List<Change> released(ClusterState state, Stack stack, Instant now, Birth rolloutStart) {
         return Release.of(state, stack)
-                .filter(release -> release.revision().waits())
+                .filter(release -> release.revision().awaitsPreDeploy())
                 .map(release -> plan(release, now, rolloutStart) instanceof Planned.Accepted(var plan)
                         ? plan.changes()
                         : List.<Change>of())

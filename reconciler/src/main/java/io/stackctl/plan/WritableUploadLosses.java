@@ -58,7 +58,7 @@ final class WritableUploadLosses {
     private static SortedSet<NodeId> nodesWithWritableCopy(ClusterState state, Service service, String path) {
         var nodes = new TreeSet<NodeId>();
         for (Task task : state.tasks().of(service.id())) {
-            if (task.staying()
+            if (task.occupiesSlot()
                     && ArchiveConfigs.hasWritableCopy(state.spec(task.spec()).container(), path)) {
                 task.node().ifPresent(nodes::add);
             }

@@ -24,7 +24,7 @@ record ExpandedMounts(String service, Predicate<String> isCallerStack, Predicate
                             || existing.filter(this::belongsToOutsideStack).isPresent())
                     .ifPresent(name ->
                             found.add(Violation.ofService(service, "volumes", volume.target(), Kind.VOLUME, name)));
-            existing.ifPresent(onNode -> found.addAll(HostAccess.of(service, volume, onNode.maker())));
+            existing.ifPresent(onNode -> found.addAll(HostAccess.of(service, volume, onNode.effectiveDriver())));
         }
         var templates = HostAccess.of(service, written).stream()
                 .map(Violation::needs)

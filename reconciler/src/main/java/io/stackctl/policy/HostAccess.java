@@ -163,7 +163,7 @@ final class HostAccess {
                         bind.readOnly() && bind.propagation().stream().allMatch(PROPAGATIONS::contains));
             case MountSpec.NamedPipe pipe -> hostPath(mount, pipe.source(), pipe.readOnly());
             case MountSpec.Volume volume -> {
-                check(volume, volume.maker());
+                check(volume, volume.effectiveDriver());
                 volume.subpath()
                         .filter(path -> path.startsWith("/") || hasParentComponent(path))
                         .ifPresent(path -> add("volumes", volume.target(), Kind.SUBPATH, path));

@@ -197,7 +197,7 @@ final class OutsideObjects {
                         .filter(volume -> volume.driver().isPresent()
                                 && ownership.conflictsWith(
                                         name, NamePattern.of(volume.name().orElseThrow(), other))))
-                .map(MountSpec.Volume::maker)
+                .map(MountSpec.Volume::effectiveDriver)
                 .distinct();
     }
 
@@ -282,7 +282,7 @@ final class OutsideObjects {
         boolean inWaitingRevision = state.stacks()
                 .values()
                 .filter(stack -> !ownership.isCallerStack().test(stack.name()))
-                .flatMap(stack -> stack.current().filter(StackRevision::waits).stream())
+                .flatMap(stack -> stack.current().filter(StackRevision::awaitsPreDeploy).stream())
                 .flatMap(revision -> revision.services().values().stream())
                 .anyMatch(key -> state.spec(key).name().equals(name));
         if (inWaitingRevision

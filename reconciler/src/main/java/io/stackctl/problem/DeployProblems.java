@@ -74,7 +74,7 @@ final class DeployProblems {
             return release.owned().filter(DeployProblems::hasFailed).findFirst();
         }
         // A revision that waits for its pre-deploy commands has not updated any service, so failures predate it.
-        if (release.revision().waits()) {
+        if (release.revision().awaitsPreDeploy()) {
             return Optional.empty();
         }
         return release.services().filter(DeployProblems::isPausedByFailure).findFirst();
@@ -138,7 +138,7 @@ final class DeployProblems {
     /** Whether the service is paused, rolling back or rolled back although no user asked for that. */
     private static boolean hasFailed(Service service) {
         return switch (service.progress()) {
-            case Progress.Paused paused -> !paused.asked();
+            case Progress.Paused paused -> !paused.userRequested();
             case Progress.Rolling rolling ->
                 rolling.cause().isPresent() && !rolling.cause().get().isRequested();
             case Progress.RolledBack rolledBack -> rolledBack.failed();

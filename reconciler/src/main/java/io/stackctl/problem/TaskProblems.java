@@ -33,7 +33,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
      * to replace it.
      */
     private static final Comparator<Task> CURRENT =
-            Comparator.comparing(TaskProblems::fillsSlot).thenComparing(Task::born);
+            Comparator.comparing(TaskProblems::fillsSlot).thenComparing(Task::creationOrder);
 
     static void find(ClusterState state, Instant now, Problems found) {
         for (Service service : state.services()) {
@@ -118,7 +118,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
 
     /** A fresh task has to run for the recovery period, and a restarted one long enough to reset its backoff. */
     private boolean isStillRecovering(Task task) {
-        if (!fillsSlot(task) || task.rests(now)) {
+        if (!fillsSlot(task) || task.awaitsNextRun(now)) {
             return false;
         }
         boolean restarted = task.attempts().consecutive() > 0;
@@ -165,11 +165,11 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
     }
 
     private Optional<Task> newest(Predicate<Task> filter) {
-        return tasks.stream().filter(filter).max(Comparator.comparing(Task::born));
+        return tasks.stream().filter(filter).max(Comparator.comparing(Task::creationOrder));
     }
 
     private static boolean fillsSlot(Task task) {
-        return task.alive() && task.staying();
+        return task.alive() && task.occupiesSlot();
     }
 
     private static boolean exited(Task task) {

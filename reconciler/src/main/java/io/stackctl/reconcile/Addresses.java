@@ -26,7 +26,7 @@ final class Addresses {
     private Addresses() {}
 
     /** Whether the task has an address on each network of its spec. */
-    static boolean isAllocated(Draft draft, Task task) {
+    static boolean isAllocated(TickDraft draft, Task task) {
         for (var attachment : draft.spec(task).networks()) {
             if (!draft.networks().needsNoAddress(attachment)
                     && addressOn(draft, task, attachment).isEmpty()) {
@@ -37,7 +37,7 @@ final class Addresses {
     }
 
     /** Whether the new task can get its addresses only after the old task releases its own. */
-    static boolean mustWaitFor(Draft draft, Task next, Task old) {
+    static boolean mustWaitFor(TickDraft draft, Task next, Task old) {
         for (var attachment : draft.spec(next).networks()) {
             var network = draft.networks().find(attachment.network());
             if (network.isPresent()
@@ -51,7 +51,7 @@ final class Addresses {
         return false;
     }
 
-    private static Optional<TaskAddress> addressOn(Draft draft, Task task, NetworkAttachment attachment) {
+    private static Optional<TaskAddress> addressOn(TickDraft draft, Task task, NetworkAttachment attachment) {
         var network = draft.networks().find(attachment.network());
         return task.addresses().stream()
                 .filter(taskAddress -> network.map(found -> found.id().equals(taskAddress.network()))
@@ -60,7 +60,7 @@ final class Addresses {
     }
 
     /** Allocates the task's missing addresses, on all networks or on none. */
-    static Allocation allocate(Draft draft, Task task) {
+    static Allocation allocate(TickDraft draft, Task task) {
         var addresses = new ArrayList<TaskAddress>();
         var touched = new TreeMap<NetworkId, Network>();
         for (var attachment : draft.spec(task).networks()) {
@@ -94,7 +94,7 @@ final class Addresses {
     }
 
     /** Allocates a gateway for the node on each of the task's networks where it has none. */
-    static Allocation allocateGateways(Draft draft, Task task, NodeId node) {
+    static Allocation allocateGateways(TickDraft draft, Task task, NodeId node) {
         var changes = new ArrayList<Change>();
         for (var taskAddress : task.addresses()) {
             var network = draft.state().networks().get(taskAddress.network()).orElseThrow();
@@ -115,7 +115,7 @@ final class Addresses {
         return new Allocation.Allocated(changes);
     }
 
-    private static Optional<Ipv4Address> pick(Draft draft, Network network, Optional<Ipv4Address> fixed) {
+    private static Optional<Ipv4Address> pick(TickDraft draft, Network network, Optional<Ipv4Address> fixed) {
         if (network.subnet().isEmpty()) {
             return Optional.empty();
         }
@@ -125,7 +125,7 @@ final class Addresses {
                 : draft.addresses().next(network);
     }
 
-    private static Allocation unavailable(Draft draft, Network network, Optional<Ipv4Address> fixed) {
+    private static Allocation unavailable(TickDraft draft, Network network, Optional<Ipv4Address> fixed) {
         if (network.subnet().isEmpty()) {
             return new Allocation.Unavailable(
                     "network " + network.name() + " has no subnet yet: " + Subnets.waitReason(draft.state(), network),
@@ -142,13 +142,13 @@ final class Addresses {
         return new Allocation.Unavailable(reason, Optional.of(network.id()));
     }
 
-    private static String exhaustedMessage(Draft draft, Network network) {
+    private static String exhaustedMessage(TickDraft draft, Network network) {
         return "no free address in network " + network.name() + " ("
                 + network.subnet().orElseThrow() + ": " + draft.addresses().count(network) + " in use)";
     }
 
     /** Records the allocated addresses in the tick's {@link AddressUsage}. */
-    static void markUsed(Draft draft, List<Change> changes) {
+    static void markUsed(TickDraft draft, List<Change> changes) {
         for (var change : changes) {
             if (change instanceof Change.PutTask(var task)) {
                 for (var taskAddress : task.addresses()) {

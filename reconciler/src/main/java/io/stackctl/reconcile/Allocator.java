@@ -19,7 +19,7 @@ final class Allocator implements Stage {
     private record TaskWithoutAddresses(Service service, Task task) {}
 
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         Subnets.allocate(draft);
         VxlanIds.allocate(draft);
         AttachedRanges.allocate(draft);
@@ -46,7 +46,7 @@ final class Allocator implements Stage {
         VirtualIpAllocator.allocate(draft);
     }
 
-    private static void collect(Draft draft, Service service, List<TaskWithoutAddresses> withoutAddress) {
+    private static void collect(TickDraft draft, Service service, List<TaskWithoutAddresses> withoutAddress) {
         for (var place : draft.slotIndex(service).places()) {
             for (var task : place.tasks()) {
                 if (isUnscheduled(task) && !Addresses.isAllocated(draft, task)) {
@@ -57,10 +57,10 @@ final class Allocator implements Stage {
     }
 
     static boolean isUnscheduled(Task task) {
-        return task.node().isEmpty() && task.staying() && task.alive();
+        return task.node().isEmpty() && task.occupiesSlot() && task.alive();
     }
 
-    private static SortedSet<NetworkId> networks(Draft draft, List<TaskWithoutAddresses> withoutAddress) {
+    private static SortedSet<NetworkId> networks(TickDraft draft, List<TaskWithoutAddresses> withoutAddress) {
         var ids = new TreeSet<NetworkId>();
         for (var pending : withoutAddress) {
             for (var attachment : draft.spec(pending.task()).networks()) {
@@ -70,7 +70,7 @@ final class Allocator implements Stage {
         return ids;
     }
 
-    private static void allocateAddresses(Draft draft, Service service, Task task) {
+    private static void allocateAddresses(TickDraft draft, Service service, Task task) {
         switch (Addresses.allocate(draft, task)) {
             case Addresses.Allocation.Allocated(var changes) -> {
                 if (draft.put(changes)) {
@@ -95,10 +95,10 @@ final class Allocator implements Stage {
      * Returns the older task of the slot that holds an address on the exhausted network. That task must stop first
      * instead of running alongside the new task.
      */
-    private static Optional<Task> holder(Draft draft, Service service, Task task, NetworkId network) {
+    private static Optional<Task> holder(TickDraft draft, Service service, Task task, NetworkId network) {
         return draft.slotIndex(service).place(task.slot()).stream()
-                .flatMap(place -> place.staying().stream())
-                .filter(old -> old.born().compareTo(task.born()) < 0)
+                .flatMap(place -> place.occupants().stream())
+                .filter(old -> old.creationOrder().compareTo(task.creationOrder()) < 0)
                 .filter(old -> old.addresses().stream()
                         .anyMatch(address -> address.network().equals(network)))
                 .findFirst();

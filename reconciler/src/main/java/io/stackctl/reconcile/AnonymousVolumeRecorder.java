@@ -20,7 +20,7 @@ import java.util.TreeSet;
  */
 final class AnonymousVolumeRecorder implements Stage {
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         for (var service : draft.services()) {
             if (!service.removing() && AnonymousVolumes.generation(draft.spec(service)) > 0) {
                 record(draft, service);
@@ -28,7 +28,7 @@ final class AnonymousVolumeRecorder implements Stage {
         }
     }
 
-    private static void record(Draft draft, Service service) {
+    private static void record(TickDraft draft, Service service) {
         var current = draft.spec(service);
         int generation = AnonymousVolumes.generation(current);
         var specs = new TreeSet<>(List.of(service.spec()));

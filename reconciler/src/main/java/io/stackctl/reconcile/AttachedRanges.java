@@ -15,7 +15,7 @@ import java.util.TreeMap;
 final class AttachedRanges {
     private AttachedRanges() {}
 
-    static void allocate(Draft draft) {
+    static void allocate(TickDraft draft) {
         if (!draft.state().settings().letsAttach()) {
             return;
         }
@@ -38,14 +38,14 @@ final class AttachedRanges {
     }
 
     /** On a node without WireGuard, a container attached to an encrypted network would be isolated. */
-    private static boolean canReachOtherNodes(Draft draft, Network network, Node node) {
+    private static boolean canReachOtherNodes(TickDraft draft, Network network, Node node) {
         return node.encrypts()
                 || draft.state().nodes().size() == 1
                 || !network.vxlan().map(Vxlan::encrypted).orElse(false);
     }
 
     /** Returns false if the network has no free range or the tick has reached its change limit. */
-    private static boolean allocate(Draft draft, Network found, Node node) {
+    private static boolean allocate(TickDraft draft, Network found, Node node) {
         draft.addresses().load(draft.state(), List.of(found.id()));
         var network = draft.state().networks().get(found.id()).orElseThrow();
         var range = draft.addresses().freeRange(network);

@@ -9,7 +9,7 @@ final class Canary {
     private Canary() {}
 
     /** How many more slots may get the service's spec. */
-    static int remainingSlots(Draft draft, Service service) {
+    static int remainingSlots(TickDraft draft, Service service) {
         if (!applies(draft, service)) {
             return Integer.MAX_VALUE;
         }
@@ -21,7 +21,7 @@ final class Canary {
     }
 
     /** Whether a new task can be created with the previous spec, for a slot that would exceed the canary size. */
-    static boolean canUsePreviousSpec(Draft draft, Service service) {
+    static boolean canUsePreviousSpec(TickDraft draft, Service service) {
         return applies(draft, service)
                 && service.previous()
                         .filter(version -> draft.state().specs().contains(new SpecKey(service.id(), version)))
@@ -32,13 +32,13 @@ final class Canary {
      * Whether a canary limit is in effect. Stored state may have a canary on a job; it is ignored, because a job cannot
      * run two versions side by side.
      */
-    private static boolean applies(Draft draft, Service service) {
+    private static boolean applies(TickDraft draft, Service service) {
         return service.canary().isPresent() && !draft.spec(service).mode().job();
     }
 
-    private static boolean hasCurrentSpec(Draft draft, Service service, Place place) {
-        return place.staying().stream().anyMatch(task -> !OutdatedTasks.isOutdated(draft, service, task))
-                || place.givenUp()
+    private static boolean hasCurrentSpec(TickDraft draft, Service service, Place place) {
+        return place.occupants().stream().anyMatch(task -> !OutdatedTasks.isOutdated(draft, service, task))
+                || place.finalAttempt()
                         .filter(task -> !OutdatedTasks.isOutdated(draft, service, task))
                         .isPresent();
     }

@@ -24,7 +24,7 @@ final class DependencyConditions {
     private DependencyConditions() {}
 
     /** One task of any spec is enough to be started or healthy. A project's service is judged as in a project. */
-    static boolean isMetInStack(Draft draft, Dependency dependency) {
+    static boolean isMetInStack(TickDraft draft, Dependency dependency) {
         Service service = dependency.service();
         if (draft.spec(service).schedule().isPresent()) {
             return true;
@@ -52,7 +52,7 @@ final class DependencyConditions {
     }
 
     /** The success of an older migration says nothing about the one that was deployed with the waiting service. */
-    private static boolean hasSucceededWithCurrentSpec(Draft draft, Service service, Place place) {
+    private static boolean hasSucceededWithCurrentSpec(TickDraft draft, Service service, Place place) {
         return place.tasks().stream()
                 .anyMatch(task -> hasSucceeded(task) && !OutdatedTasks.isOutdated(draft, service, task));
     }
@@ -61,7 +61,7 @@ final class DependencyConditions {
      * Only tasks of the current spec count. During an update, and for {@code COMPLETED}, every slot must meet the
      * condition; otherwise one slot is enough.
      */
-    static boolean isMetInProject(Draft draft, Dependency dependency) {
+    static boolean isMetInProject(TickDraft draft, Dependency dependency) {
         Service service = dependency.service();
         if (draft.spec(service).schedule().isPresent()) {
             return true;
@@ -77,7 +77,7 @@ final class DependencyConditions {
         return places.stream().anyMatch(meetsCondition);
     }
 
-    private static boolean isBoundToUnavailableNode(Draft draft, Place place) {
+    private static boolean isBoundToUnavailableNode(TickDraft draft, Place place) {
         return place.slot() instanceof Slot.OnNode(NodeId node)
                 && (!SlotRolloutStates.isReplaceable(draft, place) || draft.outOfSync(node));
     }
@@ -86,12 +86,13 @@ final class DependencyConditions {
     private static boolean isUpdating(Service service) {
         return switch (service.progress()) {
             case Progress.Rolling _ -> true;
-            case Progress.Paused paused -> !paused.asked() || service.canary().isEmpty();
+            case Progress.Paused paused ->
+                !paused.userRequested() || service.canary().isEmpty();
             case Progress.Settled _, Progress.RolledBack _ -> false;
         };
     }
 
-    private static boolean projectSlotMeets(Draft draft, Service service, Place place, Condition condition) {
+    private static boolean projectSlotMeets(TickDraft draft, Service service, Place place, Condition condition) {
         if (ProjectRollout.needsRestart(draft, service, place)) {
             return false; // Its task ended before this rollout, and has to run again.
         }
@@ -109,7 +110,7 @@ final class DependencyConditions {
         if (alwaysRestarts && condition == Condition.COMPLETED) {
             return place.tasks(); // A completed task is replaced at once, so the slot's history counts too.
         }
-        return place.givenUp().map(List::of).orElseGet(place::staying);
+        return place.finalAttempt().map(List::of).orElseGet(place::occupants);
     }
 
     private static boolean projectTaskMeets(Task task, Condition condition, Instant now) {
@@ -117,21 +118,21 @@ final class DependencyConditions {
             return true;
         }
         return switch (condition) {
-            case STARTED -> hasStarted(task) || task.phase() == Phase.FAILED || task.rests(now);
+            case STARTED -> hasStarted(task) || task.phase() == Phase.FAILED || task.awaitsNextRun(now);
             case HEALTHY -> isInLoadBalancers(task);
             case COMPLETED -> false;
         };
     }
 
     /** Whether the service has all of its slots, and no live task fills any of them. */
-    static boolean hasEndedInAllSlots(Draft draft, Service service) {
+    static boolean hasEndedInAllSlots(TickDraft draft, Service service) {
         Slots slots = slots(draft, service);
         return slots.missing().isEmpty()
                 && slots.kept().stream()
-                        .allMatch(place -> place.staying().stream().noneMatch(Task::alive));
+                        .allMatch(place -> place.occupants().stream().noneMatch(Task::alive));
     }
 
-    private static Slots slots(Draft draft, Service service) {
+    private static Slots slots(TickDraft draft, Service service) {
         return Slots.of(
                 service,
                 draft.spec(service),

@@ -27,10 +27,10 @@ final class DependencyGraph {
         }
     }
 
-    private final Draft draft;
+    private final TickDraft draft;
     private final Function<String, Optional<Service>> findByShortName;
 
-    DependencyGraph(Draft draft, Function<String, Optional<Service>> findByShortName) {
+    DependencyGraph(TickDraft draft, Function<String, Optional<Service>> findByShortName) {
         this.draft = draft;
         this.findByShortName = findByShortName;
     }

@@ -35,7 +35,7 @@ final class Evacuator implements Stage {
     private static final Duration OUT_OF_SYNC_TIMEOUT = Limits.ACKNOWLEDGE_WITHIN.multipliedBy(2);
 
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         for (var service : draft.services()) {
             for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
@@ -57,7 +57,7 @@ final class Evacuator implements Stage {
     }
 
     /** Ends tasks that no agent will ever report on again. */
-    private static void orphanIfLost(Draft draft, Service service, Task task, NodeId id) {
+    private static void orphanIfLost(TickDraft draft, Service service, Task task, NodeId id) {
         var node = draft.state().nodes().get(id);
         if (Leases.holdsLeaseOnLostNode(draft, task)) {
             Leases.wakeAtExpiry(draft, service, task);
@@ -65,7 +65,7 @@ final class Evacuator implements Stage {
         }
         if (node.isEmpty()) {
             orphan(draft, task, "its node was removed from the cluster");
-        } else if (!task.wanted() && node.get().status().state() == Node.State.DOWN) {
+        } else if (!task.shouldRun() && node.get().status().state() == Node.State.DOWN) {
             var deadline = node.get().updatedAt().plus(Limits.DOWN_NODE_AGE);
             if (draft.now().isBefore(deadline)) {
                 draft.wakeAt(service, deadline);
@@ -75,7 +75,7 @@ final class Evacuator implements Stage {
         }
     }
 
-    private static void orphan(Draft draft, Task task, String reason) {
+    private static void orphan(TickDraft draft, Task task, String reason) {
         draft.put(task.reporting(task.status().moved(Phase.ORPHANED, draft.now(), reason)));
     }
 
@@ -84,7 +84,7 @@ final class Evacuator implements Stage {
      * group.
      */
     private static void replace(
-            Draft draft,
+            TickDraft draft,
             Service service,
             Predicate<Node> allowed,
             boolean placementStable,
@@ -93,7 +93,7 @@ final class Evacuator implements Stage {
         if (!(place.slot() instanceof Slot.Replica)) {
             return; // A global task is bound to its node and never moves.
         }
-        var staying = place.staying();
+        var staying = place.occupants();
         if (staying.size() == 1
                 && (!placementStable
                         || staying.getFirst().moving()
@@ -117,7 +117,7 @@ final class Evacuator implements Stage {
      * Stops a task that cannot stay on its node and whose restart policy allows no replacement. A task on a lost node
      * is left alone: it may still finish, and report its result when the node returns.
      */
-    private static void stopIfEvicted(Draft draft, Service service, Predicate<Node> allowed, Task task) {
+    private static void stopIfEvicted(TickDraft draft, Service service, Predicate<Node> allowed, Task task) {
         if (!draft.isLost(task.node()) && mustMove(draft, service, allowed, task)) {
             draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
         }
@@ -127,7 +127,7 @@ final class Evacuator implements Stage {
      * Returns the task that must end before the replacement starts, if any. A drained node still serves traffic, so a
      * start-first service runs the new task alongside the old task.
      */
-    private static Optional<TaskId> predecessor(Draft draft, Task old) {
+    private static Optional<TaskId> predecessor(TickDraft draft, Task old) {
         var spec = draft.spec(old);
         boolean startFirst = spec.order(spec.update()) == Rollout.Order.START_FIRST && !draft.isLost(old.node());
         return startFirst ? Optional.empty() : Optional.of(old.id());
@@ -138,7 +138,8 @@ final class Evacuator implements Stage {
      * If the replacement's node was lost before it took over, it is removed so that the stage that created it creates
      * another, unless it may be running there and its restart policy allows no second run.
      */
-    private static void cancelReplacement(Draft draft, Service service, Predicate<Node> allowed, List<Task> staying) {
+    private static void cancelReplacement(
+            TickDraft draft, Service service, Predicate<Node> allowed, List<Task> staying) {
         var old = staying.getFirst();
         var next = staying.getLast();
         if (next.alive()
@@ -158,7 +159,7 @@ final class Evacuator implements Stage {
         }
     }
 
-    private static boolean mustMove(Draft draft, Service service, Predicate<Node> allowed, Task task) {
+    private static boolean mustMove(TickDraft draft, Service service, Predicate<Node> allowed, Task task) {
         var node = task.node().flatMap(id -> draft.state().nodes().get(id));
         if (node.isEmpty()) {
             return false;
@@ -176,7 +177,7 @@ final class Evacuator implements Stage {
      * Whether the task must move to the node of its colocation group. It is replaced regardless of its restart policy,
      * as in an update. An outdated task is left to its update.
      */
-    private static boolean mustJoinGroup(Draft draft, Service service, Task task) {
+    private static boolean mustJoinGroup(TickDraft draft, Service service, Task task) {
         return draft.volumes().isSeparatedFromGroup(draft.state(), task)
                 && !OutdatedTasks.isOutdated(draft, service, task);
     }
@@ -186,7 +187,7 @@ final class Evacuator implements Stage {
      * waits instead of moving, since its data may be on that node. So does a task whose restart policy allows no
      * replacement.
      */
-    private static boolean isStuckOnOutOfSyncNode(Draft draft, Service service, Task task) {
+    private static boolean isStuckOnOutOfSyncNode(TickDraft draft, Service service, Task task) {
         return task.serving() instanceof Serving.Pending pending
                 && pending.entering()
                 && task.node().filter(draft::outOfSync).isPresent()
@@ -200,7 +201,7 @@ final class Evacuator implements Stage {
      * Whether the task has waited {@link #OUT_OF_SYNC_TIMEOUT} for its node. A node that is merely busy will catch up, and
      * replacing its tasks immediately would start them twice and add to the load.
      */
-    private static boolean hasWaitedForNode(Draft draft, Service service, Task task) {
+    private static boolean hasWaitedForNode(TickDraft draft, Service service, Task task) {
         var until = task.status().runningSince().orElse(task.createdAt()).plus(OUT_OF_SYNC_TIMEOUT);
         if (draft.now().isBefore(until)) {
             draft.wakeAt(service, until);

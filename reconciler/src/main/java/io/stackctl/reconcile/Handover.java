@@ -17,8 +17,8 @@ import io.stackctl.schedule.Place;
 final class Handover {
     private Handover() {}
 
-    static void run(Draft draft, Service service, Place place) {
-        var staying = place.staying();
+    static void run(TickDraft draft, Service service, Place place) {
+        var staying = place.occupants();
         if (staying.size() < 2) {
             return;
         }
@@ -30,12 +30,12 @@ final class Handover {
         }
     }
 
-    private static boolean canStopOld(Draft draft, Service service, Task old, Task next) {
+    private static boolean canStopOld(TickDraft draft, Service service, Task old, Task next) {
         if (old.node().isEmpty() || old.desired() == Desired.READY) {
             return true; // It never ran.
         }
         if (next.after().isEmpty()) {
-            return next.rests(draft.now())
+            return next.awaitsNextRun(draft.now())
                     || (next.serving() instanceof Serving.In(var since)
                             && since.compareTo(draft.appliedEverywhere(service)) <= 0);
         }

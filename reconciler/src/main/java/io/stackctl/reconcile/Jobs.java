@@ -17,7 +17,7 @@ final class Jobs {
     }
 
     /** Removes the tasks of the previous run, because a new spec starts a new run. */
-    static void removePreviousRun(Draft draft, Service service) {
+    static void removePreviousRun(TickDraft draft, Service service) {
         for (var place : draft.slotIndex(service).places()) {
             if (place.tasks().stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task))) {
                 Replicator.clearSlot(draft, place);

@@ -18,9 +18,9 @@ final class Leases {
     private Leases() {}
 
     /** Returns the slot's older leased task that must end before the given task starts, if any. */
-    static Optional<Task> blockingTask(Draft draft, Place place, Task task) {
+    static Optional<Task> blockingTask(TickDraft draft, Place place, Task task) {
         for (Task other : place.tasks()) {
-            boolean older = other.born().compareTo(task.born()) < 0;
+            boolean older = other.creationOrder().compareTo(task.creationOrder()) < 0;
             if (older && holdsLease(draft, other)) {
                 return Optional.of(other);
             }
@@ -28,12 +28,12 @@ final class Leases {
         return Optional.empty();
     }
 
-    static boolean holdsLeaseOnLostNode(Draft draft, Task task) {
+    static boolean holdsLeaseOnLostNode(TickDraft draft, Task task) {
         return holdsLease(draft, task) && draft.isLost(task.node());
     }
 
     /** If the holder's lease will expire, examines the service at that time and in every tick until then. */
-    static void wakeAtExpiry(Draft draft, Service service, Task holder) {
+    static void wakeAtExpiry(TickDraft draft, Service service, Task holder) {
         Optional<Instant> expiry = expiry(draft, holder);
         if (expiry.isPresent()) {
             draft.wakeAt(service, expiry.get());
@@ -41,12 +41,12 @@ final class Leases {
         }
     }
 
-    static WaitReason waitReason(Draft draft, Task holder) {
+    static WaitReason waitReason(TickDraft draft, Task holder) {
         NodeId node = holder.node().orElseThrow();
         return new WaitReason.LeaseHolder(holder.id().value(), node.value(), isUnstoppable(draft, holder));
     }
 
-    private static boolean holdsLease(Draft draft, Task task) {
+    private static boolean holdsLease(TickDraft draft, Task task) {
         boolean mayRun = task.alive() && task.node().isPresent() && task.desired() != Desired.READY;
         if (!mayRun || draft.spec(task).pace().lease().isEmpty()) {
             return false;
@@ -56,7 +56,7 @@ final class Leases {
     }
 
     /** Empty if the lease does not expire, because its node keeps renewing it or cannot enforce it. */
-    private static Optional<Instant> expiry(Draft draft, Task holder) {
+    private static Optional<Instant> expiry(TickDraft draft, Task holder) {
         if (!draft.isLost(holder.node()) || isUnstoppable(draft, holder)) {
             return Optional.empty();
         }
@@ -66,7 +66,7 @@ final class Leases {
     }
 
     /** Whether the node has failed to kill the container. False once the node is removed from the cluster. */
-    private static boolean isUnstoppable(Draft draft, Task holder) {
+    private static boolean isUnstoppable(TickDraft draft, Task holder) {
         return holder.stopFailure().isPresent()
                 && draft.state().nodes().contains(holder.node().orElseThrow());
     }

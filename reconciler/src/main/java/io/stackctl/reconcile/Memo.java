@@ -128,7 +128,7 @@ public final class Memo {
         var applied = NodeSyncProgress.of(state, observed).applied();
         var changedStacks = changedStacks(lastExaminedState.orElseThrow(), state);
         var changedNodes = changedNodes(lastExaminedState.orElseThrow(), state);
-        var awake = new ArrayList<ServiceId>();
+        var dirtyServices = new ArrayList<ServiceId>();
         var stillIdleServices = new ArrayList<IdleService>(idle.size());
         var wakeAt = Optional.<Instant>empty();
         boolean dependsOnNodeSync = false;
@@ -147,15 +147,15 @@ public final class Memo {
                 wakeAt = WakeConditions.earliest(wakeAt, idle.get(next).wakeAt());
                 dependsOnNodeSync |= idle.get(next).applied().isPresent();
             } else {
-                awake.add(service.id());
+                dirtyServices.add(service.id());
             }
         }
         idle = stillIdleServices;
         lastExaminedState = Optional.of(state);
-        if (awake.isEmpty()) {
+        if (dirtyServices.isEmpty()) {
             allIdle = Optional.of(new AllIdle(wakeAt, dependsOnNodeSync ? Optional.of(applied) : Optional.empty()));
         }
-        return new TickWork(awake, sweeps, WakeConditions.earliest(clusterWakeAt, wakeAt));
+        return new TickWork(dirtyServices, sweeps, WakeConditions.earliest(clusterWakeAt, wakeAt));
     }
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see staysIdle.
@@ -249,7 +249,7 @@ public final class Memo {
     }
 
     /** Records the services for which the finished draft had no work. */
-    void recordIdle(ClusterState state, TickWork work, Draft draft) {
+    void recordIdle(ClusterState state, TickWork work, TickDraft draft) {
         lastExaminedState = Optional.of(state);
         batches.ifPresent(current -> current.finish(draft));
         if (work.sweeps()) {
@@ -261,7 +261,7 @@ public final class Memo {
             return; // Mark nothing idle: a service whose changes did not fit in the tick would look idle.
         }
         var updated = new ArrayList<>(idle);
-        for (var id : work.awake()) {
+        for (var id : work.dirtyServices()) {
             if (!draft.touched(id) && !draft.wakeConditions().staysAwake(id)) {
                 var applied = draft.wakeConditions().dependsOnNodeSync(id)
                         ? Optional.of(draft.appliedRevision())

@@ -12,11 +12,11 @@ import java.util.OptionalInt;
  * The limit is the update parallelism. Tasks that are not serving, and tasks on lost nodes, do not count.
  */
 final class MoveLimiter {
-    private final Draft draft;
+    private final TickDraft draft;
     private final Service service;
     private OptionalInt permits = OptionalInt.empty();
 
-    MoveLimiter(Draft draft, Service service) {
+    MoveLimiter(TickDraft draft, Service service) {
         this.draft = draft;
         this.service = service;
     }
@@ -47,7 +47,7 @@ final class MoveLimiter {
     }
 
     private boolean isMoving(Place place) {
-        var staying = place.staying();
+        var staying = place.occupants();
         if (staying.isEmpty()) {
             return false;
         }

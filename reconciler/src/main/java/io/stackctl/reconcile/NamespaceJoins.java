@@ -25,7 +25,7 @@ import java.util.Optional;
 final class NamespaceJoins implements Stage {
 
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         for (Service service : draft.services()) {
             if (service.removing()) {
                 continue;
@@ -43,7 +43,7 @@ final class NamespaceJoins implements Stage {
         }
     }
 
-    private static void replaceTasksWithoutOwner(Draft draft, Service service, Place place) {
+    private static void replaceTasksWithoutOwner(TickDraft draft, Service service, Place place) {
         Replacement.suspend(draft, service, place, task -> {
             if (!hasJoined(draft, task)) {
                 return false;
@@ -53,11 +53,11 @@ final class NamespaceJoins implements Stage {
         });
     }
 
-    private static boolean hasJoined(Draft draft, Task task) {
+    private static boolean hasJoined(TickDraft draft, Task task) {
         return task.desired() != Desired.READY && joinsNamespaces(draft.spec(task));
     }
 
-    private static boolean hasLostOwner(Draft draft, Task task) {
+    private static boolean hasLostOwner(TickDraft draft, Task task) {
         if (draft.isLost(task.node())) {
             return false; // Its restart policy decides whether it is replaced.
         }
@@ -72,12 +72,12 @@ final class NamespaceJoins implements Stage {
     }
 
     /** Why the task may not start yet; empty if it may. */
-    static Optional<WaitReason> obstacle(Draft draft, Task task) {
+    static Optional<WaitReason> waitReason(TickDraft draft, Task task) {
         return awaitedOwner(draft, task).map(WaitReason.NamespaceOwner::new);
     }
 
     /** Whether the owner that the task waits for is still rolling out, or has become joinable since the last check. */
-    static boolean ownerMayBecomeJoinable(Draft draft, Task task) {
+    static boolean ownerMayBecomeJoinable(TickDraft draft, Task task) {
         Optional<String> awaited = awaitedOwner(draft, task);
         if (awaited.isEmpty()) {
             return true;
@@ -87,7 +87,7 @@ final class NamespaceJoins implements Stage {
         return owner.isPresent() && isRolling(owner.get()) && !joinsNamespaces(draft.spec(owner.get()));
     }
 
-    private static Optional<String> awaitedOwner(Draft draft, Task task) {
+    private static Optional<String> awaitedOwner(TickDraft draft, Task task) {
         for (String name : SharedNamespaces.owners(draft.spec(task))) {
             Optional<Service> owner = findOwner(draft, task, name);
             if (owner.isEmpty() || !isJoinable(draft, owner.get(), task)) {
@@ -97,27 +97,27 @@ final class NamespaceJoins implements Stage {
         return Optional.empty();
     }
 
-    private static boolean isJoinable(Draft draft, Service owner, Task task) {
+    private static boolean isJoinable(TickDraft draft, Service owner, Task task) {
         List<Task> started = startedTasksOnSameNode(draft, owner, task);
         if (started.size() != 1) {
             return false;
         }
         Task ownerTask = started.getFirst();
-        return ownerTask.staying()
+        return ownerTask.occupiesSlot()
                 && ownerTask.phase().compareTo(Phase.STARTING) >= 0
                 && !isAboutToBeUpdated(draft, owner, ownerTask);
     }
 
     /** Such a task is not joined, because the joining task would have to restart with it. */
-    private static boolean isAboutToBeUpdated(Draft draft, Service owner, Task ownerTask) {
+    private static boolean isAboutToBeUpdated(TickDraft draft, Service owner, Task ownerTask) {
         if (!isRolling(owner)) {
             return false;
         }
         Optional<Place> place = draft.slotIndex(owner).place(ownerTask.slot());
-        return place.isPresent() && place.get().staying().size() > 1;
+        return place.isPresent() && place.get().occupants().size() > 1;
     }
 
-    private static Optional<Service> findOwner(Draft draft, Task task, String name) {
+    private static Optional<Service> findOwner(TickDraft draft, Task task, String name) {
         // The index of names dates from the start of the tick, so read the service again.
         Optional<ServiceId> id = draft.volumes().service(name).map(Service::id);
         Optional<Service> named = id.flatMap(draft.state().services()::get);
@@ -125,11 +125,11 @@ final class NamespaceJoins implements Stage {
     }
 
     /** The owner's tasks that were allowed to run, and were not told to stop. */
-    private static List<Task> startedTasksOnSameNode(Draft draft, Service owner, Task task) {
+    private static List<Task> startedTasksOnSameNode(TickDraft draft, Service owner, Task task) {
         List<Task> started = new ArrayList<>();
         for (Task other : draft.state().tasks().of(owner.id())) {
             boolean sameNode = other.node().isPresent() && other.node().equals(task.node());
-            if (sameNode && other.alive() && other.wanted() && other.desired() != Desired.READY) {
+            if (sameNode && other.alive() && other.shouldRun() && other.desired() != Desired.READY) {
                 started.add(other);
             }
         }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * name.
  */
 final class NetworkNames {
-    private final Draft draft;
+    private final TickDraft draft;
 
     /**
      * Caches the lookups, most of which repeat a few names. This is safe because only the last stage of a tick changes
@@ -21,7 +21,7 @@ final class NetworkNames {
      */
     private final Map<String, Optional<NetworkId>> ids = new LinkedHashMap<>();
 
-    NetworkNames(Draft draft) {
+    NetworkNames(TickDraft draft) {
         this.draft = draft;
     }
 

@@ -13,7 +13,7 @@ record NodeSyncProgress(Revision applied) {
     static NodeSyncProgress of(ClusterState state, Observed observed) {
         var slowest = new Revision(Long.MAX_VALUE);
         for (var node : state.nodes()) {
-            if (node.status().state() == Node.State.DOWN || node.behind()) {
+            if (node.status().state() == Node.State.DOWN || node.isOutOfSync()) {
                 continue;
             }
             var observation = observed.nodes().get(node.id());

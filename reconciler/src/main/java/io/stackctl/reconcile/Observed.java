@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * @param now never before {@link io.stackctl.cluster.ClusterState#at()}
  * @param since when this leader was elected
  * @param nodes the nodes that have a session; a missing node has not been in contact since the election
- * @param timetable evaluates the cron schedules of services
+ * @param cronEvaluator evaluates the cron schedules of services
  * @param skipped workloads that the tick must leave alone, for example because they are quarantined
  * @param wallOffset how far the wall clock is ahead of {@code now}, which is monotonic; only cron schedules use it
  */
@@ -27,7 +27,7 @@ public record Observed(
         Instant now,
         Instant since,
         SortedMap<NodeId, NodeSight> nodes,
-        Timetable timetable,
+        Timetable cronEvaluator,
         SortedSet<Workload> skipped,
         Duration wallOffset) {
     /** For a leader whose wall clock has not been adjusted, so that the offset is zero. */
@@ -35,14 +35,14 @@ public record Observed(
             Instant now,
             Instant since,
             SortedMap<NodeId, NodeSight> nodes,
-            Timetable timetable,
+            Timetable cronEvaluator,
             SortedSet<Workload> skipped) {
-        this(now, since, nodes, timetable, skipped, Duration.ZERO);
+        this(now, since, nodes, cronEvaluator, skipped, Duration.ZERO);
     }
 
     /** For a tick that reconciles every workload. */
-    public Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> nodes, Timetable timetable) {
-        this(now, since, nodes, timetable, Collections.emptySortedSet());
+    public Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> nodes, Timetable cronEvaluator) {
+        this(now, since, nodes, cronEvaluator, Collections.emptySortedSet());
     }
     /** For a cluster without scheduled services. */
     public Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> nodes) {
@@ -70,11 +70,11 @@ public record Observed(
     }
 
     public Observed skipping(SortedSet<Workload> workloads) {
-        return new Observed(now, since, nodes, timetable, workloads, wallOffset);
+        return new Observed(now, since, nodes, cronEvaluator, workloads, wallOffset);
     }
 
     public Observed withWallOffset(Duration offset) {
-        return new Observed(now, since, nodes, timetable, skipped, offset);
+        return new Observed(now, since, nodes, cronEvaluator, skipped, offset);
     }
 
     /**
@@ -86,5 +86,11 @@ public record Observed(
             return since;
         }
         return observation.connected() ? now : observation.heard().isAfter(since) ? observation.heard() : since;
+    }
+
+    /** @deprecated Use {@link #cronEvaluator}. */
+    @Deprecated
+    public Timetable timetable() {
+        return cronEvaluator;
     }
 }

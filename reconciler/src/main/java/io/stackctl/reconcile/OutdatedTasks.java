@@ -10,7 +10,7 @@ import io.stackctl.schedule.Constraints;
 final class OutdatedTasks {
     private OutdatedTasks() {}
 
-    static boolean isOutdated(Draft draft, Service service, Task task) {
+    static boolean isOutdated(TickDraft draft, Service service, Task task) {
         if (task.version().equals(service.version())) {
             return false;
         }
@@ -25,7 +25,7 @@ final class OutdatedTasks {
     }
 
     /** Whether the task is on a node that the service's constraints rule out. */
-    static boolean violatesConstraints(Draft draft, Service service, Task task) {
+    static boolean violatesConstraints(TickDraft draft, Service service, Task task) {
         return task.node()
                 .flatMap(id -> draft.state().nodes().get(id))
                 .map(node -> !Constraints.match(draft.spec(service).placement().constraints(), node))

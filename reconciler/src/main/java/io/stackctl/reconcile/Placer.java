@@ -32,7 +32,7 @@ final class Placer implements Stage {
     private record Candidate(Service service, Task task, List<Task> predecessors, Optional<Task> overlapping) {}
 
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         if (draft.reachedChangeLimit()) {
             return;
         }
@@ -62,7 +62,7 @@ final class Placer implements Stage {
     }
 
     /** Loading the addresses of a network visits every service of the cluster, so all networks are loaded together. */
-    private static SortedSet<NetworkId> networksThatMayNeedGateways(Draft draft, List<Candidate> candidates) {
+    private static SortedSet<NetworkId> networksThatMayNeedGateways(TickDraft draft, List<Candidate> candidates) {
         var networks = new TreeSet<NetworkId>();
         candidates.forEach(
                 candidate -> candidate.task().addresses().forEach(address -> networks.add(address.network())));
@@ -75,7 +75,7 @@ final class Placer implements Stage {
         return networks;
     }
 
-    private static List<Candidate> candidates(Draft draft) {
+    private static List<Candidate> candidates(TickDraft draft) {
         var candidates = new ArrayList<Candidate>();
         for (var service : draft.services()) {
             if (service.removing()) {
@@ -102,7 +102,7 @@ final class Placer implements Stage {
 
     private static Candidate candidate(Service service, Place place, Task task) {
         var older = place.tasks().stream()
-                .filter(other -> other.born().compareTo(task.born()) < 0
+                .filter(other -> other.creationOrder().compareTo(task.creationOrder()) < 0
                         && other.alive()
                         && other.node().isPresent())
                 .toList();
@@ -114,10 +114,10 @@ final class Placer implements Stage {
                         service,
                         task,
                         List.of(),
-                        older.stream().filter(Task::staying).findFirst());
+                        older.stream().filter(Task::occupiesSlot).findFirst());
     }
 
-    private static void placeBatch(Draft draft, NodeLoads loads, List<Candidate> candidates) {
+    private static void placeBatch(TickDraft draft, NodeLoads loads, List<Candidate> candidates) {
         var bySpec = new TreeMap<SpecKey, List<Task>>();
         var byTask = new TreeMap<TaskKey, Candidate>();
         for (var candidate : candidates) {
@@ -145,7 +145,7 @@ final class Placer implements Stage {
         }
     }
 
-    private static void placeAlone(Draft draft, NodeLoads loads, Candidate candidate) {
+    private static void placeAlone(TickDraft draft, NodeLoads loads, Candidate candidate) {
         // The replaced tasks hold their resources only until this task starts.
         candidate.predecessors().forEach(loads::remove);
         var task = candidate.task();
@@ -159,7 +159,7 @@ final class Placer implements Stage {
         }
     }
 
-    private static void placeWithVolumes(Draft draft, NodeLoads loads, Candidate candidate) {
+    private static void placeWithVolumes(TickDraft draft, NodeLoads loads, Candidate candidate) {
         var task = candidate.task();
         candidate.predecessors().forEach(loads::remove);
         var decision = draft.volumes().place(draft.state(), loads, task.spec(), task.slot());
@@ -181,7 +181,7 @@ final class Placer implements Stage {
 
     /** Switches the slot to stop-first if only the old task keeps the new one from fitting. */
     private static boolean fallBackToStopFirst(
-            Draft draft, NodeLoads loads, Candidate candidate, Optional<NodeId> bound) {
+            TickDraft draft, NodeLoads loads, Candidate candidate, Optional<NodeId> bound) {
         var task = candidate.task();
         var blocker = candidate.overlapping().filter(old -> Scheduler.needsRoomOf(loads, task.spec(), bound, old));
         blocker.ifPresent(old -> {
@@ -191,7 +191,7 @@ final class Placer implements Stage {
         return blocker.isPresent();
     }
 
-    private static void applyPlacement(Draft draft, Candidate candidate, Placements placements) {
+    private static void applyPlacement(TickDraft draft, Candidate candidate, Placements placements) {
         var task = candidate.task();
         var node = placements.nodes().get(task.key());
         if (node == null) {
@@ -205,7 +205,7 @@ final class Placer implements Stage {
         }
     }
 
-    private static void place(Draft draft, Service service, Task task, NodeId node, List<Change> volumes) {
+    private static void place(TickDraft draft, Service service, Task task, NodeId node, List<Change> volumes) {
         switch (Addresses.allocateGateways(draft, task, node)) {
             case Addresses.Allocation.Unavailable(var reason, var _) ->
                 markPending(draft, service, task, new WaitReason.Network(reason));
@@ -221,7 +221,7 @@ final class Placer implements Stage {
         }
     }
 
-    private static void markPending(Draft draft, Service service, Task task, WaitReason reason) {
+    private static void markPending(TickDraft draft, Service service, Task task, WaitReason reason) {
         draft.putWaitReason(task, reason);
         draft.keepAwake(service);
     }

@@ -23,7 +23,7 @@ final class Ports {
 
     private Ports() {}
 
-    static void allocate(Draft draft, Service service) {
+    static void allocate(TickDraft draft, Service service) {
         var spec = draft.spec(service).ports();
         if (spec.equals(service.ports()) && spec.stream().noneMatch(Ports::needsNumber)) {
             return;
@@ -80,7 +80,7 @@ final class Ports {
                 && old.hostAddress().equals(port.hostAddress());
     }
 
-    private static SortedSet<PortKey> usedPorts(Draft draft, Service except) {
+    private static SortedSet<PortKey> usedPorts(TickDraft draft, Service except) {
         var taken = new TreeSet<PortKey>();
         for (var service : draft.state().services()) {
             if (!service.id().equals(except.id())) {

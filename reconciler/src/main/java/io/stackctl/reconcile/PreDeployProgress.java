@@ -13,7 +13,7 @@ import io.stackctl.release.Release;
 final class PreDeployProgress {
     private PreDeployProgress() {}
 
-    static void run(Draft draft, Release release) {
+    static void run(TickDraft draft, Release release) {
         var failed = release.jobs()
                 .filter(job -> Release.failure(job).isPresent())
                 .findFirst()
@@ -29,7 +29,7 @@ final class PreDeployProgress {
         switch (planned) {
             case Planned.Accepted(var plan) -> draft.put(plan.changes());
             case Planned.Refused(var reasons) ->
-                draft.put(ReleaseCancellation.failed(release, reasons.getFirst().sentence(), draft.now(), draft.ids()));
+                draft.put(ReleaseCancellation.failed(release, reasons.getFirst().message(), draft.now(), draft.ids()));
         }
     }
 }

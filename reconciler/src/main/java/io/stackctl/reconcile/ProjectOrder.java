@@ -19,12 +19,12 @@ import java.util.function.Predicate;
  * Dependencies in a cycle are ignored. An instance is valid for one project during one stage.
  */
 final class ProjectOrder {
-    private final Draft draft;
+    private final TickDraft draft;
     private final Release release;
     private final DependencyGraph graph;
     private final Map<ServiceId, Set<ServiceId>> reachable = new TreeMap<>();
 
-    ProjectOrder(Draft draft, Release release) {
+    ProjectOrder(TickDraft draft, Release release) {
         this.draft = draft;
         this.release = release;
         this.graph = new DependencyGraph(draft, this::find);
@@ -97,7 +97,7 @@ final class ProjectOrder {
      */
     private boolean hasRolledBackAlone(Dependency dependency) {
         StackRevision revision = release.revision();
-        if (revision.result() == StackRevision.Result.SETTLED || revision.waits()) {
+        if (revision.result() == StackRevision.Result.SETTLED || revision.awaitsPreDeploy()) {
             return false;
         }
         SpecKey deployed = revision.services().get(dependency.shortName());

@@ -30,7 +30,7 @@ final class ProjectRollout {
      * The release that deployed the current spec of a project's service. Empty for any other service, and after a
      * manual update.
      */
-    static Optional<Release> release(Draft draft, Service service) {
+    static Optional<Release> release(TickDraft draft, Service service) {
         ServiceSpec spec = draft.spec(service);
         if (!ProjectLifecycle.applies(spec)) {
             return Optional.empty();
@@ -39,7 +39,7 @@ final class ProjectRollout {
     }
 
     /** A later change of only the number of replicas does not matter. */
-    private static boolean hasDeployedCurrentSpec(Draft draft, Release release, Service service) {
+    private static boolean hasDeployedCurrentSpec(TickDraft draft, Release release, Service service) {
         Optional<ServiceSpec> deployed =
                 release.key(service.id()).flatMap(draft.state().specs()::get);
         return deployed.isPresent() && Scaling.only(deployed.get(), draft.spec(service));
@@ -49,13 +49,13 @@ final class ProjectRollout {
      * Whether the rollout only restarts tasks of a settled revision. A failure is then no reason to roll back to the
      * previous spec.
      */
-    static boolean restartsSettledSpec(Draft draft, Service service) {
+    static boolean restartsSettledSpec(TickDraft draft, Service service) {
         Optional<Release> release = release(draft, service);
         return release.isPresent() && release.get().revision().result() == StackRevision.Result.SETTLED;
     }
 
     /** When the deploy that this rollout belongs to times out. A rollback, or a rollout begun later, has no deadline. */
-    static Optional<Instant> deadline(Draft draft, Service service, Progress.Rolling rolling) {
+    static Optional<Instant> deadline(TickDraft draft, Service service, Progress.Rolling rolling) {
         if (rolling.direction() == Progress.Direction.BACK) {
             return Optional.empty();
         }
@@ -67,7 +67,7 @@ final class ProjectRollout {
     /**
      * Gives a new task to each slot for which {@link #needsRestart} is true, and returns whether there was such a slot.
      */
-    static boolean restartEndedTasks(Draft draft, Service service) {
+    static boolean restartEndedTasks(TickDraft draft, Service service) {
         boolean restarted = false;
         for (Place place : draft.slotIndex(service).places()) {
             if (needsRestart(draft, service, place)) {
@@ -82,19 +82,19 @@ final class ProjectRollout {
      * Whether the slot's up-to-date task ended before the rollout began. An outdated task is left to the rolling
      * update.
      */
-    static boolean needsRestart(Draft draft, Service service, Place place) {
+    static boolean needsRestart(TickDraft draft, Service service, Place place) {
         if (!(service.progress() instanceof Progress.Rolling rolling)) {
             return false;
         }
-        boolean createdBeforeRollout = place.newest().born().compareTo(rolling.born()) < 0;
+        boolean createdBeforeRollout = place.newest().creationOrder().compareTo(rolling.startPosition()) < 0;
         if (!createdBeforeRollout || !place.endedBy(rolling.startedAt())) {
             return false;
         }
-        Task ended = place.givenUp().orElse(place.newest());
+        Task ended = place.finalAttempt().orElse(place.newest());
         return !OutdatedTasks.isOutdated(draft, service, ended) && SlotRolloutStates.isReplaceable(draft, place);
     }
 
-    private static void restart(Draft draft, Service service, Place place) {
+    private static void restart(TickDraft draft, Service service, Place place) {
         List<Change> changes = new ArrayList<>();
         if (draft.spec(service).mode().job()) {
             // Completed tasks count toward a job's completions, so remove the tasks of the previous run.
@@ -108,15 +108,15 @@ final class ProjectRollout {
     }
 
     /** Whether nothing runs in the slot or is about to run again, so that replacing its task interrupts nothing. */
-    static boolean isIdle(Draft draft, Service service, Place place) {
-        return place.staying().stream().allMatch(task -> !task.alive() || awaitsStart(draft, service, place, task));
+    static boolean isIdle(TickDraft draft, Service service, Place place) {
+        return place.occupants().stream().allMatch(task -> !task.alive() || awaitsStart(draft, service, place, task));
     }
 
     /**
      * Whether the task is not yet allowed to run, and is not merely the replacement for a task that crashed or had to
      * leave its node.
      */
-    static boolean awaitsStart(Draft draft, Service service, Place place, Task task) {
+    static boolean awaitsStart(TickDraft draft, Service service, Place place, Task task) {
         if (task.desired() != Desired.READY || !task.alive() || task.attempts().total() > 0) {
             return false;
         }
@@ -129,9 +129,9 @@ final class ProjectRollout {
     }
 
     /** Whether {@code other} ran an equivalent spec before {@code task}, and was not deliberately taken out of service. */
-    private static boolean isEarlierRun(Draft draft, Task other, Task task) {
-        boolean older = other.born().compareTo(task.born()) < 0;
-        boolean retired = other.desired() == Desired.REMOVE || (!other.alive() && other.going());
+    private static boolean isEarlierRun(TickDraft draft, Task other, Task task) {
+        boolean older = other.creationOrder().compareTo(task.creationOrder()) < 0;
+        boolean retired = other.desired() == Desired.REMOVE || (!other.alive() && other.isTerminating());
         return older
                 && !retired
                 && DependencyConditions.mayHaveStarted(other)

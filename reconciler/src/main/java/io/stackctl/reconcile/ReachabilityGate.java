@@ -14,15 +14,18 @@ final class ReachabilityGate {
     private ReachabilityGate() {}
 
     /** The revision to record on a task that is scheduled now. */
-    static Revision placementRevision(Draft draft, Task task) {
-        return draft.state().settings().joinsNodes() && !task.addresses().isEmpty() ? draft.revision() : Revision.ZERO;
+    static Revision placementRevision(TickDraft draft, Task task) {
+        return draft.state().settings().supportsMultiNodeNetworks()
+                        && !task.addresses().isEmpty()
+                ? draft.revision()
+                : Revision.ZERO;
     }
 
     /**
      * Whether the nodes on the task's networks have applied the revision that scheduled the task, or the timeout has
      * passed.
      */
-    static boolean mayStart(Draft draft, Service service, Task task) {
+    static boolean mayStart(TickDraft draft, Service service, Task task) {
         if (task.placed().equals(Revision.ZERO) || task.node().isEmpty()) {
             return true;
         }
@@ -39,7 +42,7 @@ final class ReachabilityGate {
      * Whether the nodes on the task's networks have applied the revision that scheduled it. Out-of-sync nodes, and
      * networks that exist on only one node, are ignored.
      */
-    private static boolean isApplied(Draft draft, Task task) {
+    private static boolean isApplied(TickDraft draft, Task task) {
         for (var address : task.addresses()) {
             var gateways = draft.state()
                     .networks()

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 /** Deletes ended tasks beyond the history limit, then unreferenced objects. */
 final class Reaper implements Stage {
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         for (var service : draft.services()) {
             int history = draft.state().settings().taskHistory();
             for (var place : draft.slotIndex(service).places()) {
@@ -34,12 +34,12 @@ final class Reaper implements Stage {
         }
     }
 
-    private static void remove(Draft draft, Service service) {
+    private static void remove(TickDraft draft, Service service) {
         draft.put(new Change.RemoveService(service.id()));
     }
 
     /** Always keeps a slot's newest task, because it marks a slot whose restarts are exhausted. */
-    private static void reap(Draft draft, Place place, int history) {
+    private static void reap(TickDraft draft, Place place, int history) {
         var changes = new ArrayList<Change>();
         int excess = history < 0 ? 0 : place.tasks().size() - Math.max(1, history);
         for (var task : place.tasks()) {
@@ -57,6 +57,6 @@ final class Reaper implements Stage {
 
     /** Whether the task is unwanted and no agent runs it. A task that was never scheduled leaves nothing behind. */
     private static boolean isReapable(Task task) {
-        return !task.wanted() && (!task.alive() || task.node().isEmpty());
+        return !task.shouldRun() && (!task.alive() || task.node().isEmpty());
     }
 }

@@ -38,7 +38,7 @@ public final class Reconciler {
      */
     public static Tick tick(ClusterState state, Observed observed, Ids ids) {
         var work = TickWork.everything(state).without(observed.skipped(), state);
-        return result(work, run(new Draft(state, observed, ids, work)));
+        return result(work, run(new TickDraft(state, observed, ids, work)));
     }
 
     /**
@@ -50,7 +50,7 @@ public final class Reconciler {
         if (work.isEmpty()) {
             return new Tick(List.of(), work.wakeAt());
         }
-        var draft = run(new Draft(state, observed, ids, work));
+        var draft = run(new TickDraft(state, observed, ids, work));
         memo.recordIdle(state, work, draft);
         return result(work, draft);
     }
@@ -59,13 +59,13 @@ public final class Reconciler {
         return STAGES;
     }
 
-    private static Draft run(Draft draft) {
+    private static TickDraft run(TickDraft draft) {
         STAGES.forEach(stage -> stage.run(draft));
         return draft;
     }
 
     /** After any change, tick again immediately, because one change may enable the next. */
-    static Tick result(TickWork work, Draft draft) {
+    static Tick result(TickWork work, TickDraft draft) {
         var changes = draft.changes();
         var wakeAt = changes.isEmpty() && !draft.reachedChangeLimit()
                 ? WakeConditions.earliest(work.wakeAt(), draft.wakeConditions().earliestTimer())

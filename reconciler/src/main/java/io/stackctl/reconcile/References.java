@@ -20,14 +20,14 @@ final class References {
         }
     }
 
-    private final Draft draft;
+    private final TickDraft draft;
     private final TreeSet<NameAndVersion> secrets = new TreeSet<>();
     private final TreeSet<NameAndVersion> configs = new TreeSet<>();
     private final TreeSet<SecretId> secretIds = new TreeSet<>();
     private final TreeSet<ConfigId> configIds = new TreeSet<>();
     private boolean collected;
 
-    References(Draft draft) {
+    References(TickDraft draft) {
         this.draft = draft;
     }
 

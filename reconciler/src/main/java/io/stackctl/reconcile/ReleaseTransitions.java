@@ -26,7 +26,7 @@ final class ReleaseTransitions {
      * Advances each unfinished release, judging by its services as they were before this tick. A change made in this
      * tick triggers another call in a later tick.
      */
-    static void run(Draft draft) {
+    static void run(TickDraft draft) {
         for (var stack : draft.before().stacks()) {
             // Skip a stack that changed in this tick: if its release has just failed, that result must not be
             // overwritten.
@@ -47,7 +47,7 @@ final class ReleaseTransitions {
      * Rolls back failed releases. If the transaction's size limit allows, this happens in the transaction that detected
      * the failure, so no request can intervene.
      */
-    static void rollBackFailed(Draft draft) {
+    static void rollBackFailed(TickDraft draft) {
         for (var stack : draft.state().stacks()) {
             Optional<Release> release = Release.of(draft.state(), stack);
             if (release.isPresent() && needsRollback(release.get()) && draft.reconciles(stack.id())) {
@@ -58,11 +58,11 @@ final class ReleaseTransitions {
 
     private static boolean needsRollback(Release release) {
         return release.revision().result() == StackRevision.Result.FAILED
-                && release.fallback().isPresent();
+                && release.rollbackTarget().isPresent();
     }
 
     /** The changes that fail the release, because too many tasks of the service failed. */
-    static List<Change> failRelease(Draft draft, Release release, Service service, RolloutCause cause) {
+    static List<Change> failRelease(TickDraft draft, Release release, Service service, RolloutCause cause) {
         return List.of(
                 new Change.PutService(
                         service.with(new Progress.Paused(Progress.Direction.FORWARD, cause, draft.now()))),
@@ -73,11 +73,11 @@ final class ReleaseTransitions {
      * A position in the task creation order that follows all tasks of this tick. Rollouts that begin in the tick's last
      * stage start there, so that none of those tasks counts as theirs.
      */
-    static Birth afterThisTick(Draft draft) {
+    static Birth afterThisTick(TickDraft draft) {
         return new Birth(draft.revision(), Integer.MAX_VALUE);
     }
 
-    private static void rollBack(Draft draft, Release release) {
+    private static void rollBack(TickDraft draft, Release release) {
         switch (ReleaseUndo.automatic(release, draft.now(), draft.ids(), afterThisTick(draft))) {
             case Planned.Accepted(var plan) -> draft.put(plan.changes());
             case Planned.Refused(var reasons) -> draft.put(pauseAfterRefusedRollback(release, reasons));
@@ -87,7 +87,7 @@ final class ReleaseTransitions {
     private static List<Change> pauseAfterRefusedRollback(Release release, List<Refusal> reasons) {
         var changes = new ArrayList<Change>();
         for (Service service : release.services().toList()) {
-            if (service.progress() instanceof Progress.Paused paused && !paused.asked()) {
+            if (service.progress() instanceof Progress.Paused paused && !paused.userRequested()) {
                 RolloutCause cause = RolloutOutcome.rollbackRefused(paused.cause(), reasons);
                 changes.add(new Change.PutService(
                         service.with(new Progress.Paused(paused.direction(), cause, paused.at()))));
@@ -97,9 +97,9 @@ final class ReleaseTransitions {
         return changes;
     }
 
-    private static void advance(Draft draft, Release release) {
+    private static void advance(TickDraft draft, Release release) {
         var revision = release.revision();
-        if (revision.waits()) {
+        if (revision.awaitsPreDeploy()) {
             // If a service of the release changed in this tick, wait: the change triggers another call in a later tick.
             // The result is then the same with and without the Memo cache.
             if (release.owned()
@@ -138,14 +138,15 @@ final class ReleaseTransitions {
      * stack has no settled revision; otherwise the whole stack is rolled back.
      */
     private static boolean partlyRolledBack(Release release) {
-        return release.fallback().isEmpty() && release.services().anyMatch(service -> !release.drives(service));
+        return release.rollbackTarget().isEmpty()
+                && release.services().anyMatch(service -> !release.controlsRolloutOf(service));
     }
 
     /**
      * After one service has rolled back on its own, marks the canaries of the release's other services as paused by a
      * failure.
      */
-    private static List<Change> pauseCanaries(Draft draft, Release release) {
+    private static List<Change> pauseCanaries(TickDraft draft, Release release) {
         return release.services()
                 .filter(service -> service.canary().isPresent() && !service.stopped())
                 .flatMap(service -> draft.state().services().get(service.id()).stream())
@@ -162,7 +163,8 @@ final class ReleaseTransitions {
     private static StackRevision withRunningSpecs(Release release) {
         var services = new TreeMap<>(release.revision().services());
         services.replaceAll((_, key) -> release.service(key.service())
-                .filter(live -> !live.spec().equals(key) && release.changes(live.id()) && !release.drives(live))
+                .filter(live ->
+                        !live.spec().equals(key) && release.changes(live.id()) && !release.controlsRolloutOf(live))
                 .map(Service::spec)
                 .orElse(key));
         return release.revision().withServices(services);

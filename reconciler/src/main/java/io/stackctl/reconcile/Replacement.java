@@ -23,14 +23,14 @@ final class Replacement {
     /** Whether the slot has a serving task. */
     static boolean hasServingTask(Place place) {
         return place.tasks().stream()
-                .anyMatch(task -> task.staying() && task.serving() instanceof Serving.In && task.alive());
+                .anyMatch(task -> task.occupiesSlot() && task.serving() instanceof Serving.In && task.alive());
     }
 
     /**
      * Atomically puts a new task into the slot. The best old task stays until the new task can take over; tasks that
      * are not running stop immediately.
      */
-    static void replace(Draft draft, Service service, Place place, Rollout.Order order) {
+    static void replace(TickDraft draft, Service service, Place place, Rollout.Order order) {
         var old = bestTask(place);
         boolean keepsOld = old.filter(Replacement::isStartingOrRunning).isPresent();
         // Use stop-first if the new task mounts a volume where the old task has a writable copy of uploaded files. The
@@ -44,7 +44,7 @@ final class Replacement {
                 ? Optional.empty()
                 : Optional.of(old.orElse(place.newest()).id());
         var changes = new ArrayList<Change>();
-        for (var task : place.staying()) {
+        for (var task : place.occupants()) {
             if (!keepsOld || !task.equals(old.get())) {
                 changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN)));
             }
@@ -57,8 +57,8 @@ final class Replacement {
      * Stops the slot's selected tasks. If that empties the slot, creates a replacement, which starts only when the
      * storage of the stopped tasks is available again.
      */
-    static void suspend(Draft draft, Service service, Place place, Predicate<Task> selected) {
-        var staying = place.staying();
+    static void suspend(TickDraft draft, Service service, Place place, Predicate<Task> selected) {
+        var staying = place.occupants();
         var changes = new ArrayList<Change>();
         for (var task : staying) {
             if (task.alive() && selected.test(task)) {
@@ -77,12 +77,12 @@ final class Replacement {
     }
 
     /** The slot's new tasks that are not serving yet while an old task still serves. */
-    static List<Task> pendingReplacements(Draft draft, Service service, Place place) {
-        boolean served = place.staying().stream()
+    static List<Task> pendingReplacements(TickDraft draft, Service service, Place place) {
+        boolean served = place.occupants().stream()
                 .anyMatch(task -> OutdatedTasks.isOutdated(draft, service, task)
                         && task.alive()
                         && task.serving() instanceof Serving.In);
-        return place.staying().stream()
+        return place.occupants().stream()
                 .filter(task -> served
                         && !OutdatedTasks.isOutdated(draft, service, task)
                         && !(task.serving() instanceof Serving.In))
@@ -91,8 +91,9 @@ final class Replacement {
 
     /** The most valuable task: serving before running before neither, and the oldest on a tie. */
     private static Optional<Task> bestTask(Place place) {
-        return place.staying().stream()
-                .max(Comparator.comparingInt(Replacement::rank).thenComparing(Task::born, Comparator.reverseOrder()));
+        return place.occupants().stream()
+                .max(Comparator.comparingInt(Replacement::rank)
+                        .thenComparing(Task::creationOrder, Comparator.reverseOrder()));
     }
 
     private static int rank(Task task) {
@@ -111,9 +112,9 @@ final class Replacement {
      * rollback keeps the surviving tasks of the previous spec, so the newer, outdated tasks in their slots are stopped.
      * After a superseded update, all tasks of a slot may be outdated, and only the best one is kept.
      */
-    static void dropUnneeded(Draft draft, Service service) {
+    static void dropUnneeded(TickDraft draft, Service service) {
         for (var place : draft.slotIndex(service).places()) {
-            var staying = place.staying();
+            var staying = place.occupants();
             boolean allOutdated = staying.stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task));
             boolean oldestIsCurrent =
                     !staying.isEmpty() && !OutdatedTasks.isOutdated(draft, service, staying.getFirst());

@@ -16,7 +16,7 @@ import java.util.Optional;
 /** Gives each service the required slots: fills missing slots and empties surplus slots. */
 final class Replicator implements Stage {
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         for (var service : draft.services()) {
             if (service.removing()) {
                 draft.slotIndex(service).places().forEach(place -> clearSlot(draft, place));
@@ -48,12 +48,12 @@ final class Replicator implements Stage {
         }
         int active = 0;
         for (var place : slots.kept()) {
-            active += place.staying().stream().anyMatch(Task::alive) ? 1 : 0;
+            active += place.occupants().stream().anyMatch(Task::alive) ? 1 : 0;
         }
         return concurrent - active;
     }
 
-    private static void fill(Draft draft, Service service, List<Slot> missing, int limit) {
+    private static void fill(TickDraft draft, Service service, List<Slot> missing, int limit) {
         if (missing.isEmpty()) {
             return;
         }
@@ -73,7 +73,7 @@ final class Replicator implements Stage {
      * Creates a task for an empty slot. It starts only after any task that is still shutting down in that slot has
      * ended.
      */
-    private static boolean fill(Draft draft, Service service, Slot slot, boolean ofNewSpec) {
+    private static boolean fill(TickDraft draft, Service service, Slot slot, boolean ofNewSpec) {
         var after = stoppingTask(draft.slotIndex(service).place(slot));
         return draft.put(
                 ofNewSpec
@@ -88,7 +88,7 @@ final class Replicator implements Stage {
     }
 
     /** Removes all tasks of the slot. */
-    static void clearSlot(Draft draft, Place place) {
+    static void clearSlot(TickDraft draft, Place place) {
         var changes = new ArrayList<Change>();
         for (var task : place.tasks()) {
             var leaving = TaskShutdown.begin(draft, task, Desired.REMOVE);

@@ -17,14 +17,14 @@ import java.util.Optional;
  */
 final class Restarter implements Stage {
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         for (var service : draft.services()) {
             if (service.removing()) {
                 continue;
             }
             for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
-                    if (!task.alive() && task.staying() && !Jobs.succeeded(task)) {
+                    if (!task.alive() && task.occupiesSlot() && !Jobs.succeeded(task)) {
                         replaceEnded(draft, service, place, task);
                     }
                 }
@@ -32,7 +32,7 @@ final class Restarter implements Stage {
         }
     }
 
-    private static void replaceEnded(Draft draft, Service service, Place place, Task ended) {
+    private static void replaceEnded(TickDraft draft, Service service, Place place, Task ended) {
         var shutdown = new Change.PutTask(TaskShutdown.markOutOfService(ended, Desired.SHUTDOWN));
         var next = hasReplacement(place, ended) || isSuperseded(draft, service, place, ended)
                 ? Optional.<Task>empty()
@@ -48,7 +48,7 @@ final class Restarter implements Stage {
     }
 
     /** Whether a run-once task completed successfully. */
-    private static boolean isCompletedRunOnceTask(Draft draft, Service service, Task ended) {
+    private static boolean isCompletedRunOnceTask(TickDraft draft, Service service, Task ended) {
         return ended.phase() == Phase.COMPLETE
                 && draft.spec(service).restart().condition() == Restart.Condition.NONE
                 && !OutdatedTasks.isOutdated(draft, service, ended);
@@ -58,9 +58,9 @@ final class Restarter implements Stage {
      * Stops the outdated tasks that the completed task was meant to replace. If they stayed, they would be replaced
      * again and the work would run twice.
      */
-    private static void stopOutdated(Draft draft, Service service, Place place) {
+    private static void stopOutdated(TickDraft draft, Service service, Place place) {
         for (var task : place.tasks()) {
-            if (task.staying() && task.alive() && OutdatedTasks.isOutdated(draft, service, task)) {
+            if (task.occupiesSlot() && task.alive() && OutdatedTasks.isOutdated(draft, service, task)) {
                 draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
             }
         }
@@ -69,7 +69,7 @@ final class Restarter implements Stage {
     /** Whether a replacement for the ended task already exists. */
     private static boolean hasReplacement(Place place, Task ended) {
         for (var task : place.tasks()) {
-            if (task.staying() && task.alive() && task.born().compareTo(ended.born()) > 0) {
+            if (task.occupiesSlot() && task.alive() && task.creationOrder().compareTo(ended.creationOrder()) > 0) {
                 return true;
             }
         }
@@ -77,16 +77,16 @@ final class Restarter implements Stage {
     }
 
     /** Whether the ended task has an outdated spec and was meant to replace a task that still fills the slot. */
-    private static boolean isSuperseded(Draft draft, Service service, Place place, Task ended) {
+    private static boolean isSuperseded(TickDraft draft, Service service, Place place, Task ended) {
         for (var task : place.tasks()) {
-            if (task.staying() && task.alive() && !task.id().equals(ended.id())) {
+            if (task.occupiesSlot() && task.alive() && !task.id().equals(ended.id())) {
                 return OutdatedTasks.isOutdated(draft, service, ended);
             }
         }
         return false;
     }
 
-    private static Optional<Task> nextAttempt(Draft draft, Service service, Task ended) {
+    private static Optional<Task> nextAttempt(TickDraft draft, Service service, Task ended) {
         // If the ended task had to wait for a predecessor, its successor must wait too.
         Optional<TaskId> after = ended.after().map(_ -> ended.id());
         var attempts = countEarlyFailure(draft, service, ended);
@@ -111,9 +111,9 @@ final class Restarter implements Stage {
      * Returns the ended task's attempt counters, with one more early failure if the task failed before it served or
      * within the rollout's monitor period. Resets that count if the current rollout did not create the task.
      */
-    private static Attempts countEarlyFailure(Draft draft, Service service, Task ended) {
+    private static Attempts countEarlyFailure(TickDraft draft, Service service, Task ended) {
         if (!(service.progress() instanceof Progress.Rolling rolling)
-                || ended.born().compareTo(rolling.born()) < 0) {
+                || ended.creationOrder().compareTo(rolling.startPosition()) < 0) {
             return ended.attempts().early(0);
         }
         int increment = RolloutMonitor.endedEarly(draft, service, rolling, ended) ? 1 : 0;

@@ -15,7 +15,7 @@ final class RolloutMonitor {
     private RolloutMonitor() {}
 
     /** The update or rollback configuration that applies to this rollout. */
-    static Rollout policy(Draft draft, Service service, Progress.Rolling rolling) {
+    static Rollout policy(TickDraft draft, Service service, Progress.Rolling rolling) {
         return switch (rolling.direction()) {
             case FORWARD ->
                 withDeployOverride(draft, service, draft.spec(service).update());
@@ -24,13 +24,13 @@ final class RolloutMonitor {
     }
 
     /** For rollouts that a deploy started, {@code deploy --on-failure} overrides the service's spec. */
-    private static Rollout withDeployOverride(Draft draft, Service service, Rollout update) {
+    private static Rollout withDeployOverride(TickDraft draft, Service service, Rollout update) {
         return Release.of(draft.state(), service)
                 // Check the cheap conditions first: most deploys set no override, and a stack may have a thousand
                 // services to scan.
                 .filter(release -> (release.revision().onFailure().isPresent()
-                                || release.revision().waits())
-                        && release.drives(service))
+                                || release.revision().awaitsPreDeploy())
+                        && release.controlsRolloutOf(service))
                 .map(release -> update.with(release.onFailure(draft.spec(service))))
                 .orElse(update);
     }
@@ -39,10 +39,10 @@ final class RolloutMonitor {
      * The release that a failure of this service rolls back. Empty if the rollout is not part of a release, or the
      * stack never settled.
      */
-    static Optional<Release> releaseToRollBack(Draft draft, Service service) {
+    static Optional<Release> releaseToRollBack(TickDraft draft, Service service) {
         return Release.of(draft.state(), service)
-                .filter(release -> release.fallback().isPresent()
-                        && (release.drives(service) || isInFailedRelease(release, service)));
+                .filter(release -> release.rollbackTarget().isPresent()
+                        && (release.controlsRolloutOf(service) || isInFailedRelease(release, service)));
     }
 
     /**
@@ -56,15 +56,16 @@ final class RolloutMonitor {
     }
 
     /** Whether the rollout created this task. */
-    static boolean createdByRollout(Draft draft, Service service, Progress.Rolling rolling, Task task) {
-        return task.born().compareTo(rolling.born()) >= 0 && !OutdatedTasks.isOutdated(draft, service, task);
+    static boolean createdByRollout(TickDraft draft, Service service, Progress.Rolling rolling, Task task) {
+        return task.creationOrder().compareTo(rolling.startPosition()) >= 0
+                && !OutdatedTasks.isOutdated(draft, service, task);
     }
 
     /**
      * Whether the task ended on its own before it served, or within the monitor period. A successful exit also counts,
      * unless the restart policy lets tasks complete or runs them periodically.
      */
-    static boolean endedEarly(Draft draft, Service service, Progress.Rolling rolling, Task task) {
+    static boolean endedEarly(TickDraft draft, Service service, Progress.Rolling rolling, Task task) {
         if (!createdByRollout(draft, service, rolling, task) || !countsAsFailure(draft, task)) {
             return false;
         }
@@ -75,7 +76,7 @@ final class RolloutMonitor {
                 .orElse(true);
     }
 
-    private static boolean countsAsFailure(Draft draft, Task task) {
+    private static boolean countsAsFailure(TickDraft draft, Task task) {
         var spec = draft.spec(task);
         return task.phase().failure()
                 || (task.phase() == Phase.COMPLETE

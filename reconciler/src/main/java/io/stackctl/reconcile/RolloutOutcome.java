@@ -29,7 +29,7 @@ final class RolloutOutcome {
 
     /** Returns the changes to the service and its stack after too many of its slots failed. */
     static List<Change> failed(
-            Draft draft, Service service, Progress.Rolling rolling, Rollout policy, SlotRolloutStates slots) {
+            TickDraft draft, Service service, Progress.Rolling rolling, Rollout policy, SlotRolloutStates slots) {
         String task = firstFailedTask(slots).id().value();
         if (rolling.direction() == Progress.Direction.BACK) {
             return pause(draft, service, rolling, slots, new TaskFailed(Action.PAUSE_ROLLBACK, task));
@@ -67,7 +67,7 @@ final class RolloutOutcome {
 
     /** Returns the changes after a dependency of a project's service failed. The service's old tasks keep running. */
     static List<Change> dependencyFailed(
-            Draft draft,
+            TickDraft draft,
             Service service,
             Progress.Rolling rolling,
             Rollout policy,
@@ -83,7 +83,7 @@ final class RolloutOutcome {
 
     /** The cause of a failed update that stays paused, because the planner refuses its rollback. */
     static RolloutCause rollbackRefused(RolloutCause failure, List<Refusal> reasons) {
-        String refusal = reasons.getFirst().sentence();
+        String refusal = reasons.getFirst().message();
         if (failure instanceof RollbackRefused earlier) {
             var refusals = new ArrayList<>(earlier.refusals());
             if (!refusals.getLast().equals(refusal)) {
@@ -102,7 +102,7 @@ final class RolloutOutcome {
      * stopped.
      */
     private static List<Change> pause(
-            Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots, RolloutCause cause) {
+            TickDraft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots, RolloutCause cause) {
         var changes = new ArrayList<Change>();
         changes.add(new Change.PutService(service.with(new Progress.Paused(rolling.direction(), cause, draft.now()))));
         for (var slotState : slots.all()) {
@@ -117,7 +117,7 @@ final class RolloutOutcome {
     }
 
     /** Completes a rollout that replaces no tasks. Empty if no rollout is in progress. */
-    static Optional<Change> completeImmediately(Draft draft, Service service) {
+    static Optional<Change> completeImmediately(TickDraft draft, Service service) {
         return service.progress() instanceof Progress.Rolling rolling
                 ? Optional.of(new Change.PutService(service.with(finalProgress(draft, rolling))))
                 : Optional.empty();
@@ -128,7 +128,7 @@ final class RolloutOutcome {
      * slot.
      */
     static Optional<Progress> finalOutcome(
-            Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots) {
+            TickDraft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots) {
         boolean monitoring = slots.count(SlotRolloutState.Stage.WATCHED) > 0;
         int permanentFailures = slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD);
         // A job starts its last slots only when others have completed, so the last slots never appear if earlier ones
@@ -154,7 +154,7 @@ final class RolloutOutcome {
      * Whether all eligible nodes of a global service are out of sync or have a full disk. Skipping them would complete a
      * rollout that did nothing.
      */
-    private static boolean onlyOnUnusableNodes(Draft draft, Service service) {
+    private static boolean onlyOnUnusableNodes(TickDraft draft, Service service) {
         var spec = draft.spec(service);
         if (service.stopped() || !(spec.mode() instanceof Mode.Global || spec.mode() instanceof Mode.GlobalJob)) {
             return false;
@@ -165,11 +165,11 @@ final class RolloutOutcome {
                 .filter(node -> node.availability() == Node.Availability.ACTIVE)
                 .filter(Constraints.all(spec.placement().constraints()))
                 .toList();
-        return nodes.stream().anyMatch(node -> node.behind() || node.has(NodeCondition.Kind.DISK_FULL))
+        return nodes.stream().anyMatch(node -> node.isOutOfSync() || node.has(NodeCondition.Kind.DISK_FULL))
                 && nodes.stream().noneMatch(Node::takesNewTasks);
     }
 
-    private static Progress finalProgress(Draft draft, Progress.Rolling rolling) {
+    private static Progress finalProgress(TickDraft draft, Progress.Rolling rolling) {
         return switch (rolling.direction()) {
             case FORWARD -> Progress.SETTLED;
             case BACK ->
@@ -179,7 +179,7 @@ final class RolloutOutcome {
     }
 
     /** The number of slots that the spec requires, regardless of the available nodes. */
-    static int expectedSlots(Draft draft, Service service) {
+    static int expectedSlots(TickDraft draft, Service service) {
         if (service.stopped() || draft.spec(service).schedule().isPresent()) {
             return 0;
         }

@@ -16,14 +16,14 @@ import java.util.Optional;
 
 /** Advances one service's rollout by one tick. All decisions use the slot states from the start of the step. */
 final class RolloutStep {
-    private final Draft draft;
+    private final TickDraft draft;
     private final StartOrder order;
     private final Service service;
     private final Progress.Rolling rolling;
     private final Rollout policy;
     private final SlotRolloutStates slots;
 
-    private RolloutStep(Draft draft, StartOrder order, Service service, Progress.Rolling rolling) {
+    private RolloutStep(TickDraft draft, StartOrder order, Service service, Progress.Rolling rolling) {
         this.draft = draft;
         this.order = order;
         this.service = service;
@@ -32,7 +32,7 @@ final class RolloutStep {
         this.slots = SlotRolloutStates.of(draft, service, rolling);
     }
 
-    static void run(Draft draft, StartOrder order, Service service, Progress.Rolling rolling) {
+    static void run(TickDraft draft, StartOrder order, Service service, Progress.Rolling rolling) {
         if (ProjectLifecycle.applies(draft.spec(service))) {
             boolean restarted = ProjectRollout.restartEndedTasks(draft, service);
             if (restarted) {
@@ -118,7 +118,7 @@ final class RolloutStep {
     }
 
     private boolean awaitsStart(Place place) {
-        return place.staying().stream().anyMatch(task -> ProjectRollout.awaitsStart(draft, service, place, task));
+        return place.occupants().stream().anyMatch(task -> ProjectRollout.awaitsStart(draft, service, place, task));
     }
 
     private void waitOrFail(Dependency dependency) {
@@ -140,7 +140,7 @@ final class RolloutStep {
      */
     private void finish(Progress outcome) {
         boolean tooManyNeverStarted = slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD) > maxFailures();
-        if (tooManyNeverStarted && outcome instanceof Progress.Paused paused && !paused.asked()) {
+        if (tooManyNeverStarted && outcome instanceof Progress.Paused paused && !paused.userRequested()) {
             Optional<Release> release = releaseUndoneByFailure();
             if (release.isPresent()) {
                 draft.put(ReleaseTransitions.failRelease(draft, release.get(), service, paused.cause()));
@@ -156,7 +156,7 @@ final class RolloutStep {
     }
 
     /** Replaces up to {@code limit} slots. Those that are not serving come first, because that causes no downtime. */
-    static void replaceBrokenFirst(Draft draft, Service service, Rollout policy, List<Place> outdated, int limit) {
+    static void replaceBrokenFirst(TickDraft draft, Service service, Rollout policy, List<Place> outdated, int limit) {
         Rollout.Order order = draft.spec(service).order(policy);
         var brokenFirst = new ArrayList<>(outdated);
         brokenFirst.sort(Comparator.comparing(Replacement::hasServingTask));

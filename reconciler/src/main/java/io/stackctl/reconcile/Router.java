@@ -15,7 +15,7 @@ import java.time.Instant;
  */
 final class Router implements Stage {
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         for (var service : draft.services()) {
             for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
@@ -25,7 +25,7 @@ final class Router implements Stage {
         }
     }
 
-    private static void route(Draft draft, Service service, Task task) {
+    private static void route(TickDraft draft, Service service, Task task) {
         switch (task.serving()) {
             case Serving.Pending pending -> addWhenReady(draft, service, task, pending);
             case Serving.In _ -> removeIfUnableToServe(draft, service, task);
@@ -46,7 +46,7 @@ final class Router implements Stage {
         }
     }
 
-    private static void addWhenReady(Draft draft, Service service, Task task, Serving.Pending pending) {
+    private static void addWhenReady(TickDraft draft, Service service, Task task, Serving.Pending pending) {
         boolean requested = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
         if (!requested || task.phase() != Phase.RUNNING || cannotServe(task) || draft.isLost(task.node())) {
             if (pending.entering()) {
@@ -63,7 +63,7 @@ final class Router implements Stage {
     }
 
     /** Whether other nodes will forward connections for the task to its node, which must be ready to accept them. */
-    private static boolean isForwarded(Draft draft, Service service, Task task) {
+    private static boolean isForwarded(TickDraft draft, Service service, Task task) {
         return !service.transit().isEmpty()
                 && draft.state().nodes().size() > 1
                 && task.node()
@@ -76,7 +76,7 @@ final class Router implements Stage {
      * Removes a serving task from the load balancers if its process has exited, it is unhealthy, or its node is lost. A
      * task on a lost node stays if no other task serves, because there is then no harm in trying it.
      */
-    private static void removeIfUnableToServe(Draft draft, Service service, Task task) {
+    private static void removeIfUnableToServe(TickDraft draft, Service service, Task task) {
         if (!task.alive()) {
             draft.put(task.serving(Serving.OUT));
         } else if (cannotServe(task)) {
@@ -87,10 +87,10 @@ final class Router implements Stage {
     }
 
     private static boolean cannotServe(Task task) {
-        return task.status().halted() || task.status().unhealthy();
+        return task.status().processExited() || task.status().unhealthy();
     }
 
-    private static boolean othersServe(Draft draft, Service service) {
+    private static boolean othersServe(TickDraft draft, Service service) {
         for (var place : draft.slotIndex(service).places()) {
             for (var task : place.tasks()) {
                 if (task.serving() instanceof Serving.In && task.alive() && !draft.isLost(task.node())) {
@@ -101,7 +101,7 @@ final class Router implements Stage {
         return false;
     }
 
-    private static void drain(Draft draft, Service service, Task task, Desired end) {
+    private static void drain(TickDraft draft, Service service, Task task, Desired end) {
         var until = draft.now().plus(draft.spec(task).pace().drain());
         if (hasPassed(draft, service, until)) {
             draft.put(TaskShutdown.markOutOfService(task, end));
@@ -110,11 +110,11 @@ final class Router implements Stage {
         }
     }
 
-    private static boolean unreachable(Draft draft, Task task) {
+    private static boolean unreachable(TickDraft draft, Task task) {
         return !task.alive() || draft.isLost(task.node());
     }
 
-    private static boolean hasPassed(Draft draft, Service service, Instant when) {
+    private static boolean hasPassed(TickDraft draft, Service service, Instant when) {
         if (draft.now().isBefore(when)) {
             draft.wakeAt(service, when);
             return false;

@@ -30,13 +30,13 @@ final class ScheduledRuns {
 
     private ScheduledRuns() {}
 
-    static void startIfDue(Draft draft, Service service, Schedule schedule) {
+    static void startIfDue(TickDraft draft, Service service, Schedule schedule) {
         if (service.stopped()) {
             service.due().ifPresent(_ -> draft.put(new Change.PutService(service.due(Optional.empty()))));
             return;
         }
         var wallTime = wallTime(draft);
-        var due = service.due().filter(known -> known.timetable().equals(schedule.timetable()));
+        var due = service.due().filter(known -> known.cronWithZone().equals(schedule.cronWithZone()));
         if (due.isPresent() && !wallTime.isBefore(due.get().at()) && !wouldRepeatLastRun(draft, schedule, due.get())) {
             startRun(draft, service, schedule, draft.slotIndex(service).places());
             return;
@@ -57,7 +57,7 @@ final class ScheduledRuns {
      * Whether the due run would repeat the last run. This happens if the clock was set far back, so that the schedule
      * started over, and was then corrected before the next run after the last one is due.
      */
-    private static boolean wouldRepeatLastRun(Draft draft, Schedule schedule, Due due) {
+    private static boolean wouldRepeatLastRun(TickDraft draft, Schedule schedule, Due due) {
         var wallTime = wallTime(draft);
         return due.lastRun()
                 .filter(lastRun -> !due.at().isAfter(lastRun)
@@ -68,33 +68,33 @@ final class ScheduledRuns {
                 .isPresent();
     }
 
-    private static Instant wallTime(Draft draft) {
+    private static Instant wallTime(TickDraft draft) {
         return draft.now().plus(draft.wallOffset());
     }
 
-    private static Optional<Due> next(Draft draft, Schedule schedule, Instant lastRun) {
+    private static Optional<Due> next(TickDraft draft, Schedule schedule, Instant lastRun) {
         var stored = Optional.of(lastRun).filter(_ -> draft.state().settings().format() >= Due.LAST_RUN_FORMAT);
         return draft.nextRun(schedule, wallTime(draft))
                 .flatMap(
                         at -> hasRun(draft, schedule, at, lastRun) ? draft.nextRun(schedule, lastRun) : Optional.of(at))
-                .map(at -> new Due(at, schedule.timetable(), stored));
+                .map(at -> new Due(at, schedule.cronWithZone(), stored));
     }
 
     /**
      * Whether the scheduled time has already had its run: it belongs to the last run, however late that run started, or
      * is shortly before the last run.
      */
-    private static boolean hasRun(Draft draft, Schedule schedule, Instant at, Instant lastRun) {
+    private static boolean hasRun(TickDraft draft, Schedule schedule, Instant at, Instant lastRun) {
         return !at.isAfter(lastRun)
                 && (!at.plus(MAX_CLOCK_SETBACK).isBefore(lastRun)
                         || draft.nextRun(schedule, at).filter(lastRun::isBefore).isPresent());
     }
 
-    private static void startRun(Draft draft, Service service, Schedule schedule, List<Place> places) {
+    private static void startRun(TickDraft draft, Service service, Schedule schedule, List<Place> places) {
         var changes = new ArrayList<Change>();
         changes.add(new Change.PutService(service.due(next(draft, schedule, wallTime(draft)))));
         var active = places.stream()
-                .flatMap(place -> place.staying().stream())
+                .flatMap(place -> place.occupants().stream())
                 .filter(Task::alive)
                 .toList();
         switch (schedule.overlap()) {
@@ -121,7 +121,7 @@ final class ScheduledRuns {
         draft.put(changes);
     }
 
-    private static Change newRun(Draft draft, Service service, List<Place> places) {
+    private static Change newRun(TickDraft draft, Service service, List<Place> places) {
         int number = 1;
         for (var place : places) {
             if (place.slot() instanceof Slot.Replica(int taken)) {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * five thousand tasks would sort all of them again for each task.
  */
 final class SlotIndex {
-    private static final Comparator<Task> OLDEST_FIRST = Comparator.comparing(Task::born);
+    private static final Comparator<Task> OLDEST_FIRST = Comparator.comparing(Task::creationOrder);
 
     private final TreeMap<Slot, Place> bySlot = new TreeMap<>();
     /** The cached list of all slots; cleared by every change. */

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** The rollout states of a service's slots, in slot order. */
 record SlotRolloutStates(List<SlotRolloutState> all) {
-    static SlotRolloutStates of(Draft draft, Service service, Progress.Rolling rolling) {
+    static SlotRolloutStates of(TickDraft draft, Service service, Progress.Rolling rolling) {
         var all = new ArrayList<SlotRolloutState>();
         for (var place : draft.slotIndex(service).places()) {
             if (place.inUse()) {
@@ -51,11 +51,11 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 .toList();
     }
 
-    private static SlotRolloutState of(Draft draft, Service service, Progress.Rolling rolling, Place place) {
+    private static SlotRolloutState of(TickDraft draft, Service service, Progress.Rolling rolling, Place place) {
         Optional<Task> current = Optional.empty();
         boolean hasOutdatedTask = false;
         for (var task : place.tasks()) {
-            if (task.staying()) {
+            if (task.occupiesSlot()) {
                 boolean outdated = OutdatedTasks.isOutdated(draft, service, task);
                 hasOutdatedTask |= outdated;
                 current = outdated ? current : Optional.of(task);
@@ -71,7 +71,12 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
 
     /** Classifies a slot that has an up-to-date task. {@code hasOutdatedTask} is true if it also has an outdated task. */
     private static SlotRolloutState classifyCurrent(
-            Draft draft, Service service, Progress.Rolling rolling, Place place, Task task, boolean hasOutdatedTask) {
+            TickDraft draft,
+            Service service,
+            Progress.Rolling rolling,
+            Place place,
+            Task task,
+            boolean hasOutdatedTask) {
         boolean created = RolloutMonitor.createdByRollout(draft, service, rolling, task);
         boolean serves = serves(draft, service, task);
         if (!serves && waitsForNodeSync(draft, service, place)) {
@@ -90,7 +95,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         if (overdue) {
             return new SlotRolloutState(place, SlotRolloutState.Stage.FAILED_FOR_GOOD, failure);
         }
-        if (!hasOutdatedTask && task.rests(draft.now())) {
+        if (!hasOutdatedTask && task.awaitsNextRun(draft.now())) {
             // The task waits for its next periodic run. It was created when the previous run ended, so the update delay
             // for the next slot counts from its creation.
             var next = task.createdAt()
@@ -118,14 +123,14 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
      * Whether this is a global service's slot on an out-of-sync node. The rollout skips such a slot, because it cannot
      * move to another node and must not block the others. Jobs are exempt because they need no traffic.
      */
-    private static boolean waitsForNodeSync(Draft draft, Service service, Place place) {
+    private static boolean waitsForNodeSync(TickDraft draft, Service service, Place place) {
         return place.slot() instanceof Slot.OnNode(var node)
                 && draft.outOfSync(node)
                 && !draft.spec(service).mode().job();
     }
 
     private static SlotRolloutState.Stage stageOnceServing(
-            Draft draft, Service service, Progress.Rolling rolling, Task task) {
+            TickDraft draft, Service service, Progress.Rolling rolling, Task task) {
         var policy = RolloutMonitor.policy(draft, service, rolling);
         var since = task.status().runningSince().orElse(draft.now());
         if (!hasPassed(draft, service, since.plus(policy.delay()))) {
@@ -138,7 +143,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
 
     /** Classifies a slot whose task from this rollout ended without a replacement. */
     private static SlotRolloutState classifyEnded(
-            Draft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
+            TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
         // A one-shot service is monitored until it ends.
         boolean failedEarly = ProjectLifecycle.isOneShot(draft.spec(service))
                 ? task.phase().failure() && RolloutMonitor.createdByRollout(draft, service, rolling, task)
@@ -150,7 +155,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 failedEarly ? Optional.of(task) : Optional.empty());
     }
 
-    private static SlotRolloutState classifyOutdated(Draft draft, Place place) {
+    private static SlotRolloutState classifyOutdated(TickDraft draft, Place place) {
         return new SlotRolloutState(
                 place,
                 isReplaceable(draft, place) ? SlotRolloutState.Stage.OUTDATED : SlotRolloutState.Stage.LEFT_OUT,
@@ -158,18 +163,19 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     }
 
     /** The newest ended task that this rollout created in the slot. */
-    private static Optional<Task> lastAttempt(Draft draft, Service service, Progress.Rolling rolling, Place place) {
+    private static Optional<Task> lastAttempt(TickDraft draft, Service service, Progress.Rolling rolling, Place place) {
         Optional<Task> lastAttempt = Optional.empty();
         for (var task : place.tasks()) {
             if (!task.alive() && RolloutMonitor.createdByRollout(draft, service, rolling, task)) {
                 lastAttempt = Optional.of(task);
             }
         }
-        return lastAttempt.or(() -> place.givenUp().filter(task -> !OutdatedTasks.isOutdated(draft, service, task)));
+        return lastAttempt.or(
+                () -> place.finalAttempt().filter(task -> !OutdatedTasks.isOutdated(draft, service, task)));
     }
 
     /** Whether a new task for the slot could be scheduled at all. */
-    static boolean isReplaceable(Draft draft, Place place) {
+    static boolean isReplaceable(TickDraft draft, Place place) {
         return switch (place.slot()) {
             case Slot.Replica _ -> true;
             case Slot.OnNode(var id) ->
@@ -177,7 +183,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         };
     }
 
-    private static boolean serves(Draft draft, Service service, Task task) {
+    private static boolean serves(TickDraft draft, Service service, Task task) {
         return task.alive()
                 && task.serving() instanceof Serving.In(var since)
                 && since.compareTo(draft.appliedEverywhere(service)) <= 0;
@@ -190,7 +196,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
      * next attempt after a failure is due only after the deadline, as with periodic tasks, the slot is overdue
      * immediately.
      */
-    private static boolean isOverdue(Draft draft, Service service, Progress.Rolling rolling, Task task) {
+    private static boolean isOverdue(TickDraft draft, Service service, Progress.Rolling rolling, Task task) {
         boolean keepsFailing = task.attempts().consecutive() >= Limits.RESTARTS_AT_POLICY_DELAY;
         boolean crashLooping = task.attempts().early() >= Limits.CRASH_LOOP;
         var taskStart = later(task.createdAt(), task.notBefore());
@@ -213,7 +219,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         return a.isAfter(b) ? a : b;
     }
 
-    private static boolean hasPassed(Draft draft, Service service, Instant when) {
+    private static boolean hasPassed(TickDraft draft, Service service, Instant when) {
         if (draft.now().isBefore(when)) {
             draft.wakeAt(service, when);
             return false;

@@ -20,10 +20,10 @@ import java.util.function.Predicate;
  * of the waiting service fails too.
  */
 final class StackOrder {
-    private final Draft draft;
+    private final TickDraft draft;
     private final Map<String, Service> servicesByName = new TreeMap<>();
 
-    StackOrder(Draft draft) {
+    StackOrder(TickDraft draft) {
         this.draft = draft;
         for (Service service : draft.state().services()) {
             if (!service.removing()) {
@@ -84,7 +84,7 @@ final class StackOrder {
     private boolean releaseHasYetToStart(Service preDeployJob, String shortName) {
         Optional<Release> release = Release.of(draft.state(), preDeployJob);
         return release.isPresent()
-                && release.get().revision().waits()
+                && release.get().revision().awaitsPreDeploy()
                 && new PreDeployDependencies(release.get()).notStarted(shortName);
     }
 

@@ -2,5 +2,5 @@ package io.stackctl.reconcile;
 
 /** One step of a tick. It reads the draft, including the changes of earlier stages, and adds its own changes. */
 interface Stage {
-    void run(Draft draft);
+    void run(TickDraft draft);
 }

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * stage.
  */
 final class StartOrder {
-    private final Draft draft;
+    private final TickDraft draft;
     private final Map<ServiceId, Optional<Dependency>> blockingDependencies = new TreeMap<>();
     private final Map<StackId, ProjectOrder> projectOrders = new TreeMap<>();
     private @Nullable StackOrder stackOrder;
 
-    StartOrder(Draft draft) {
+    StartOrder(TickDraft draft) {
         this.draft = draft;
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class Starter implements Stage {
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         var order = new StartOrder(draft);
         var writers = new Writers(draft);
         for (var service : draft.services()) {
@@ -28,7 +28,7 @@ final class Starter implements Stage {
             }
             for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
-                    if (task.desired() == Desired.READY && task.staying() && task.alive()) {
+                    if (task.desired() == Desired.READY && task.occupiesSlot() && task.alive()) {
                         if (draft.spec(service).dependencies().isPresent()) {
                             // Examine this service in every tick: whether the task must still wait, and whether the
                             // wait can succeed, depends on other services.
@@ -43,14 +43,15 @@ final class Starter implements Stage {
 
     /** In a project, the old task serves for as long as its replacement waits for a dependency. */
     private static boolean keepsOldTask(StartOrder order, Service service, Place place) {
-        var staying = place.staying();
+        var staying = place.occupants();
         return staying.size() > 1
                 && staying.getFirst().desired() != Desired.READY
                 && order.projectOrder(service).isPresent()
                 && order.blockingDependency(service, place, staying.getLast()).isPresent();
     }
 
-    private static void start(Draft draft, StartOrder order, Writers writers, Service service, Place place, Task task) {
+    private static void start(
+            TickDraft draft, StartOrder order, Writers writers, Service service, Place place, Task task) {
         var leaseHolder = Leases.blockingTask(draft, place, task);
         leaseHolder.ifPresent(holder -> Leases.wakeAtExpiry(draft, service, holder));
         if (draft.now().isBefore(task.notBefore())) {
@@ -62,13 +63,13 @@ final class Starter implements Stage {
         } else if (task.after().isPresent() ? isSlotFree(draft, place, task) : isScheduledOrOnlyTask(place, task)) {
             var obstacle = order.blockingDependency(service, place, task)
                     .map(Dependency::waitReason)
-                    .or(() -> writers.obstacle(task))
-                    .or(() -> NamespaceJoins.obstacle(draft, task));
+                    .or(() -> writers.waitReason(task))
+                    .or(() -> NamespaceJoins.waitReason(draft, task));
             if (obstacle.isPresent()) {
                 markWaiting(draft, service, task, obstacle.get());
             } else if (ReachabilityGate.mayStart(draft, service, task)) {
                 var job = draft.spec(task).mode().job();
-                draft.put(clearWaiting(draft, task).wanting(job ? Desired.COMPLETE : Desired.RUNNING));
+                draft.put(clearWaiting(draft, task).withDesiredState(job ? Desired.COMPLETE : Desired.RUNNING));
             }
         }
     }
@@ -77,7 +78,7 @@ final class Starter implements Stage {
      * Records why the task waits; it is still scheduled and prepared meanwhile. While it has no node, the scheduling
      * reason takes precedence.
      */
-    private static void markWaiting(Draft draft, Service service, Task task, WaitReason reason) {
+    private static void markWaiting(TickDraft draft, Service service, Task task, WaitReason reason) {
         if (task.node().isPresent()) {
             draft.putWaitReason(task, reason);
         }
@@ -85,7 +86,7 @@ final class Starter implements Stage {
     }
 
     /** Clears the waiting reason. The task's progress deadline starts now. */
-    private static Task clearWaiting(Draft draft, Task task) {
+    private static Task clearWaiting(TickDraft draft, Task task) {
         return StartOrder.isBlocked(task) ? task.waitingFor(Optional.empty()).dueFrom(draft.now()) : task;
     }
 
@@ -93,11 +94,11 @@ final class Starter implements Stage {
      * Whether no older task fills the slot or may still be running. An older task on a different, lost node is ignored.
      * An unscheduled task still waits for it, because it could be assigned to that same node when the node returns.
      */
-    private static boolean isSlotFree(Draft draft, Place place, Task task) {
+    private static boolean isSlotFree(TickDraft draft, Place place, Task task) {
         for (var other : place.tasks()) {
-            boolean older = other.born().compareTo(task.born()) < 0;
+            boolean older = other.creationOrder().compareTo(task.creationOrder()) < 0;
             boolean mayRun = other.alive() && other.node().isPresent() && other.desired() != Desired.READY;
-            boolean occupiesSlot = other.alive() && other.staying();
+            boolean occupiesSlot = other.alive() && other.occupiesSlot();
             boolean elsewhere = task.node().isPresent() && !task.node().equals(other.node());
             if (older && (occupiesSlot || (mayRun && !(elsewhere && draft.isLost(other.node()))))) {
                 return false;
@@ -111,6 +112,6 @@ final class Starter implements Stage {
      * before it may start: if there is no room for both tasks, it must wait for the old task to stop.
      */
     private static boolean isScheduledOrOnlyTask(Place place, Task task) {
-        return task.node().isPresent() || place.staying().size() == 1;
+        return task.node().isPresent() || place.occupants().size() == 1;
     }
 }

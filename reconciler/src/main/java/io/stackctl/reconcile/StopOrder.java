@@ -20,7 +20,7 @@ final class StopOrder {
      * The slots of a stopped service that keep serving until its dependents have stopped. A task that ends meanwhile is
      * not replaced.
      */
-    static List<Place> deferredSlots(Draft draft, Service service, List<Place> surplus) {
+    static List<Place> deferredSlots(TickDraft draft, Service service, List<Place> surplus) {
         if (!service.stopped() || !ProjectLifecycle.applies(draft.spec(service))) {
             return List.of();
         }
@@ -38,7 +38,7 @@ final class StopOrder {
     private static boolean hasSingleServingTask(Place place) {
         var alive = place.tasks().stream().filter(Task::alive).toList();
         return alive.size() == 1
-                && alive.getFirst().staying()
+                && alive.getFirst().occupiesSlot()
                 && alive.getFirst().serving() instanceof Serving.In;
     }
 
@@ -46,7 +46,7 @@ final class StopOrder {
      * Indirect dependents count too, such as an application that depends on the service through a migration job.
      * Dependents in a cycle with the service do not count.
      */
-    private static boolean hasStoppingDependent(Draft draft, Service service) {
+    private static boolean hasStoppingDependent(TickDraft draft, Service service) {
         var services = new TreeMap<String, Service>();
         Release.of(draft.state(), service)
                 .ifPresent(release -> release.revision()
@@ -61,7 +61,7 @@ final class StopOrder {
                 .anyMatch(other -> graph.reachableFrom(other).contains(service.id()));
     }
 
-    private static boolean hasRunningTask(Draft draft, Service service) {
+    private static boolean hasRunningTask(TickDraft draft, Service service) {
         return draft.state()
                 .tasks()
                 .of(service.id())

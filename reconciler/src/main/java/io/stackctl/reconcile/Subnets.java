@@ -28,7 +28,7 @@ final class Subnets {
      * Allocates a subnet to each network that has none, if there is one that overlaps no other network and no host
      * address or route.
      */
-    static void allocate(Draft draft) {
+    static void allocate(TickDraft draft) {
         for (var network : draft.state().networks()) {
             if (network.subnet().isPresent()
                     || network.removing()
@@ -49,7 +49,7 @@ final class Subnets {
         return network.spec().ipv6().isPresent() && state.settings().givesIpv6();
     }
 
-    private static void allocate(Draft draft, Network network) {
+    private static void allocate(TickDraft draft, Network network) {
         var state = draft.state();
         var configured = network.spec().pools().stream().findFirst();
         if (configured.isPresent()) {

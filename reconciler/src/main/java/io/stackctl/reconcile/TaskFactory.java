@@ -25,19 +25,24 @@ final class TaskFactory {
      * Creates the first task of a slot, or its first task under a new spec. {@code after} is the task that must end
      * before it starts.
      */
-    static Task create(Draft draft, Service service, Slot slot, Optional<TaskId> after) {
+    static Task create(TickDraft draft, Service service, Slot slot, Optional<TaskId> after) {
         return task(draft, service, service.version(), slot, after, draft.now(), Attempts.NONE);
     }
 
     /** Creates the first task of a slot with the previous spec, because the new spec is limited to the canary slots. */
-    static Task createWithPreviousSpec(Draft draft, Service service, Slot slot, Optional<TaskId> after) {
+    static Task createWithPreviousSpec(TickDraft draft, Service service, Slot slot, Optional<TaskId> after) {
         var version = service.previous().orElseThrow();
         return task(draft, service, version, slot, after, draft.now(), Attempts.NONE);
     }
 
     /** Creates the next attempt after the given task. */
     static Task nextAttempt(
-            Draft draft, Service service, Task previous, Optional<TaskId> after, Instant notBefore, Attempts attempts) {
+            TickDraft draft,
+            Service service,
+            Task previous,
+            Optional<TaskId> after,
+            Instant notBefore,
+            Attempts attempts) {
         return task(draft, service, version(service, previous), previous.slot(), after, notBefore, attempts);
     }
 
@@ -53,7 +58,7 @@ final class TaskFactory {
     }
 
     private static Task task(
-            Draft draft,
+            TickDraft draft,
             Service service,
             SpecVersion version,
             Slot slot,

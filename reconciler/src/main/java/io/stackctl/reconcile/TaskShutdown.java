@@ -17,9 +17,9 @@ final class TaskShutdown {
      *
      * @param finalState SHUTDOWN to keep it in the slot's history, REMOVE to delete it
      */
-    static Task begin(Draft draft, Task task, Desired finalState) {
-        if (!task.wanted()) {
-            return task.desired().compareTo(finalState) < 0 ? task.wanting(finalState) : task;
+    static Task begin(TickDraft draft, Task task, Desired finalState) {
+        if (!task.shouldRun()) {
+            return task.desired().compareTo(finalState) < 0 ? task.withDesiredState(finalState) : task;
         }
         return switch (task.serving()) {
             case Serving.In _
@@ -38,6 +38,6 @@ final class TaskShutdown {
 
     /** Returns the task marked as receiving no traffic, so that its agent may stop it. */
     static Task markOutOfService(Task task, Desired finalState) {
-        return task.serving(Serving.OUT).wanting(finalState);
+        return task.serving(Serving.OUT).withDesiredState(finalState);
     }
 }

@@ -91,7 +91,7 @@ public final class Teardown {
             if (!waitsForAgents.test(service) || !mayRun(task)) {
                 put(new Change.RemoveTask(task.key()));
             } else if (task.desired() != Desired.REMOVE || !task.serving().equals(Serving.OUT)) {
-                put(new Change.PutTask(task.serving(Serving.OUT).wanting(Desired.REMOVE)));
+                put(new Change.PutTask(task.serving(Serving.OUT).withDesiredState(Desired.REMOVE)));
             }
         }
         if (state.tasks().of(service.id()).isEmpty()) {

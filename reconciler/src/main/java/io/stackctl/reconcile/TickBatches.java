@@ -62,7 +62,7 @@ final class TickBatches {
         var batch = new ArrayList<ServiceId>();
         long weight = 0;
         boolean more = false;
-        for (var id : allWork.awake()) {
+        for (var id : allWork.dirtyServices()) {
             var spec = state.spec(state.services().get(id).orElseThrow());
             if (inEveryTick(spec)) {
                 batch.add(id);
@@ -83,7 +83,7 @@ final class TickBatches {
     }
 
     /** Records the outcome of the latest batch. A batch whose changes exceeded the tick's limit is examined again. */
-    void finish(Draft draft) {
+    void finish(TickDraft draft) {
         timer = WakeConditions.earliest(timer, draft.wakeConditions().earliestTimer());
         if (draft.isExhausted()) {
             cursor = previousCursor;

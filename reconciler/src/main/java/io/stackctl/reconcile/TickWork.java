@@ -12,11 +12,11 @@ import java.util.SortedSet;
 /**
  * The work that a tick must examine.
  *
- * @param awake the services that may need changes, in ID order
+ * @param dirtyServices the services that may need changes, in ID order
  * @param sweeps whether objects other than services and tasks may need changes
  * @param wakeAt the earliest time at which a currently idle service must be examined again
  */
-record TickWork(List<ServiceId> awake, boolean sweeps, Optional<Instant> wakeAt) {
+record TickWork(List<ServiceId> dirtyServices, boolean sweeps, Optional<Instant> wakeAt) {
     static TickWork everything(ClusterState state) {
         return new TickWork(state.services().keys().toList(), true, Optional.empty());
     }
@@ -26,7 +26,7 @@ record TickWork(List<ServiceId> awake, boolean sweeps, Optional<Instant> wakeAt)
         if (skipped.isEmpty()) {
             return this;
         }
-        var remaining = awake.stream()
+        var remaining = dirtyServices.stream()
                 .filter(id -> Workload.of(state, id)
                         .filter(workload -> skipped.contains(workload))
                         .isEmpty())
@@ -35,10 +35,10 @@ record TickWork(List<ServiceId> awake, boolean sweeps, Optional<Instant> wakeAt)
     }
 
     boolean has(ServiceId service) {
-        return Collections.binarySearch(awake, service) >= 0;
+        return Collections.binarySearch(dirtyServices, service) >= 0;
     }
 
     boolean isEmpty() {
-        return awake.isEmpty() && !sweeps;
+        return dirtyServices.isEmpty() && !sweeps;
     }
 }

@@ -17,13 +17,13 @@ import java.util.TreeSet;
 final class TransitPorts {
     private static final int COUNT = TransitPort.LAST - TransitPort.FIRST + 1;
 
-    private final Draft draft;
+    private final TickDraft draft;
     private Optional<SortedSet<Integer>> taken = Optional.empty();
 
     /** Where the search for a free number continues: all numbers before it are taken. */
     private int searchOffset;
 
-    TransitPorts(Draft draft) {
+    TransitPorts(TickDraft draft) {
         this.draft = draft;
     }
 
@@ -32,7 +32,7 @@ final class TransitPorts {
      * long as the service publishes the port.
      */
     void allocate(Service service) {
-        if (!draft.state().settings().joinsNodes() || draft.reachedChangeLimit()) {
+        if (!draft.state().settings().supportsMultiNodeNetworks() || draft.reachedChangeLimit()) {
             return;
         }
         var kept = new ArrayList<TransitPort>();

@@ -24,7 +24,7 @@ final class UnreferencedObjects {
     private UnreferencedObjects() {}
 
     /** Removes specs that no service, task or retained stack revision needs. */
-    static void removeSpecs(Draft draft) {
+    static void removeSpecs(TickDraft draft) {
         var unused = new ArrayList<SpecKey>();
         var kept = new TreeMap<ServiceId, SortedSet<SpecKey>>();
         draft.state().specs().forEach((key, _) -> {
@@ -45,7 +45,7 @@ final class UnreferencedObjects {
         }
     }
 
-    private static SortedSet<SpecKey> inUse(Draft draft, ServiceId id) {
+    private static SortedSet<SpecKey> inUse(TickDraft draft, ServiceId id) {
         var keys = new TreeSet<SpecKey>();
         draft.state().services().get(id).ifPresent(service -> {
             keys.add(service.spec());
@@ -57,7 +57,7 @@ final class UnreferencedObjects {
         return keys;
     }
 
-    private static SortedSet<SpecKey> inRevisions(Draft draft) {
+    private static SortedSet<SpecKey> inRevisions(TickDraft draft) {
         var keys = new TreeSet<SpecKey>();
         for (var stack : draft.state().stacks()) {
             if (!stack.removing()) {
@@ -69,7 +69,7 @@ final class UnreferencedObjects {
     }
 
     /** Deletes networks that are being removed once their last task has ended, and the gateways of removed nodes. */
-    static void removeNetworks(Draft draft) {
+    static void removeNetworks(TickDraft draft) {
         boolean removalPending = false;
         // Use a hash set: it is queried for every gateway, and there are about as many gateways as tasks.
         var nodes = new LinkedHashSet<NodeId>();
@@ -99,7 +99,7 @@ final class UnreferencedObjects {
     }
 
     /** Removes the network and the virtual IPs on it. Changes that do not fit in this tick are left for the next. */
-    private static void remove(Draft draft, NetworkId network) {
+    private static void remove(TickDraft draft, NetworkId network) {
         for (var service : draft.state().services()) {
             if (service.addresses().containsKey(network)
                     && !draft.put(new Change.PutService(service.withoutAddress(network)))) {
@@ -109,7 +109,7 @@ final class UnreferencedObjects {
         draft.put(new Change.RemoveNetwork(network));
     }
 
-    private static void dropGateways(Draft draft, Network network) {
+    private static void dropGateways(TickDraft draft, Network network) {
         SortedMap<NodeId, Ipv4Address> gateways = new TreeMap<>(network.gateways());
         gateways.keySet().removeIf(node -> !draft.state().nodes().contains(node));
         var ranges = new TreeMap<>(network.ranges());
@@ -119,7 +119,7 @@ final class UnreferencedObjects {
     }
 
     /** Deletes stacks that are being removed, with everything they own, once their last service is gone. */
-    static void removeStacks(Draft draft) {
+    static void removeStacks(TickDraft draft) {
         for (var stack : draft.state().stacks()) {
             if (!stack.removing() || !draft.reconciles(stack.id())) {
                 continue;
@@ -149,7 +149,7 @@ final class UnreferencedObjects {
         }
     }
 
-    private static boolean hasServices(Draft draft, StackId stack) {
+    private static boolean hasServices(TickDraft draft, StackId stack) {
         for (var service : draft.state().services()) {
             if (service.stack().equals(Optional.of(stack))) {
                 return true;
@@ -162,7 +162,7 @@ final class UnreferencedObjects {
      * Removes stack secrets and configs that no retained revision or spec references. Waits for a grace period, because
      * a deploy may be about to use them.
      */
-    static void removeSecretsAndConfigs(Draft draft) {
+    static void removeSecretsAndConfigs(TickDraft draft) {
         var references = new References(draft);
         for (var secret : draft.state().secrets()) {
             if (secret.stack().isPresent()
@@ -182,7 +182,7 @@ final class UnreferencedObjects {
         }
     }
 
-    private static boolean isOldEnough(Draft draft, Instant createdAt) {
+    private static boolean isOldEnough(TickDraft draft, Instant createdAt) {
         var when = createdAt.plus(Limits.UNUSED_CONTENT_AGE);
         if (draft.now().isBefore(when)) {
             draft.wakeAt(when);
@@ -192,7 +192,7 @@ final class UnreferencedObjects {
     }
 
     /** Removes request results that no client will retry. */
-    static void expireRequestResults(Draft draft) {
+    static void expireRequestResults(TickDraft draft) {
         var results = draft.state().requests();
         RequestExpiry.expiredThrough(results, draft.now())
                 .ifPresent(through -> draft.put(new Change.RemoveAnswers(through)));

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 final class UnusedCredentials {
     private UnusedCredentials() {}
 
-    static void run(Draft draft) {
+    static void run(TickDraft draft) {
         if (draft.state().logins().isEmpty()) {
             return;
         }

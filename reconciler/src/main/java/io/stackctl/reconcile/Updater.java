@@ -14,7 +14,7 @@ import java.util.List;
  */
 final class Updater implements Stage {
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         var order = new StartOrder(draft);
         for (Service service : draft.services()) {
             if (service.removing()) {
@@ -37,17 +37,17 @@ final class Updater implements Stage {
      * Whether the replacement has exhausted its restart policy. Another replacement would reset the count and skip the
      * delay.
      */
-    private static boolean restartsExhausted(Draft draft, Service service, Place place) {
+    private static boolean restartsExhausted(TickDraft draft, Service service, Place place) {
         Task newest = place.newest();
-        return newest.phase().failure() && !newest.wanted() && !OutdatedTasks.isOutdated(draft, service, newest);
+        return newest.phase().failure() && !newest.shouldRun() && !OutdatedTasks.isOutdated(draft, service, newest);
     }
 
     /** Updates the slots that a rollout had to skip, such as those on a node that was paused at the time. */
-    private static void updateSkippedSlots(Draft draft, Service service) {
+    private static void updateSkippedSlots(TickDraft draft, Service service) {
         var outdated = new ArrayList<Place>();
         int inProgress = 0;
         for (Place place : draft.slotIndex(service).places()) {
-            List<Task> tasks = place.staying();
+            List<Task> tasks = place.occupants();
             if (tasks.stream().noneMatch(task -> OutdatedTasks.isOutdated(draft, service, task))) {
                 continue;
             }

@@ -20,8 +20,8 @@ final class VirtualIpAllocator {
     private VirtualIpAllocator() {}
 
     /** Releases the virtual IPs on networks that services have left, and allocates the missing ones. */
-    static void allocate(Draft draft) {
-        if (!draft.state().settings().joinsNodes()) {
+    static void allocate(TickDraft draft) {
+        if (!draft.state().settings().supportsMultiNodeNetworks()) {
             return;
         }
         var services =
@@ -49,7 +49,7 @@ final class VirtualIpAllocator {
     }
 
     /** The networks on which the service still needs a virtual IP. An empty element is a network that does not exist yet. */
-    private static Stream<Optional<Network>> networksWithoutVip(Draft draft, Service service) {
+    private static Stream<Optional<Network>> networksWithoutVip(TickDraft draft, Service service) {
         var spec = draft.spec(service);
         return spec.networks().stream()
                 .filter(attachment -> spec.endpointMode() == EndpointMode.VIP
@@ -61,7 +61,7 @@ final class VirtualIpAllocator {
     }
 
     /** Returns false if the network has no VXLAN yet or no free address. */
-    private static boolean allocate(Draft draft, Service service, Network network) {
+    private static boolean allocate(TickDraft draft, Service service, Network network) {
         if (network.vxlan().isEmpty()) {
             return false;
         }
@@ -84,7 +84,7 @@ final class VirtualIpAllocator {
      * Releases a virtual IP once the last outdated task on its network has ended and no rollback can return the service
      * to that network.
      */
-    private static void releaseUnused(Draft draft, Service service) {
+    private static void releaseUnused(TickDraft draft, Service service) {
         var specs = new TreeSet<SpecKey>();
         specs.add(service.spec());
         if (!(service.progress() instanceof Progress.Settled)) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class VolumeLocator implements Stage {
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         if (!draft.state().settings().locatesVolumes()) {
             return;
         }
@@ -51,7 +51,7 @@ final class VolumeLocator implements Stage {
      * A task can be placed before its node reports the volume as shared storage. That location would count as a local
      * copy, and prevent a failover, as soon as the node or its engine is lost.
      */
-    private static void dropLocationsOfSharedStorage(Draft draft) {
+    private static void dropLocationsOfSharedStorage(TickDraft draft) {
         var sharedStorage = new SharedStorage(draft.state());
         for (LocalVolume volume : draft.state().volumes()) {
             if (!sharedStorage.isShared(volume) || volume.nodes().isEmpty() || volume.hasTransferOrRestore()) {
@@ -65,8 +65,8 @@ final class VolumeLocator implements Stage {
         }
     }
 
-    private static void locate(Draft draft, Place place) {
-        var staying = place.staying();
+    private static void locate(TickDraft draft, Place place) {
+        var staying = place.occupants();
         if (staying.size() == 1 && runsOnReadyNode(draft, staying.getFirst())) {
             record(draft, staying.getFirst(), _ -> true);
         } else if (place.inUse()) {
@@ -78,12 +78,12 @@ final class VolumeLocator implements Stage {
      * Earlier runs may have been placed on a node without the data, so a job records only volumes that have no known
      * location.
      */
-    private static void locateJob(Draft draft, Place place) {
+    private static void locateJob(TickDraft draft, Place place) {
         taskWithData(place)
                 .ifPresent(task -> record(draft, task, volume -> volume.copies().isEmpty()));
     }
 
-    private static boolean runsOnReadyNode(Draft draft, Task task) {
+    private static boolean runsOnReadyNode(TickDraft draft, Task task) {
         return task.phase() == Phase.RUNNING
                 && task.node()
                         .flatMap(draft.state().nodes()::get)
@@ -94,7 +94,7 @@ final class VolumeLocator implements Stage {
     /** The oldest task that fills the slot, or else the last one that ran. */
     private static Optional<Task> taskWithData(Place place) {
         return Stream.concat(
-                        place.staying().stream(),
+                        place.occupants().stream(),
                         place.tasks().reversed().stream()
                                 .filter(task -> task.status().container().isPresent()))
                 .filter(task -> task.node().isPresent())
@@ -105,7 +105,7 @@ final class VolumeLocator implements Stage {
      * Whether the volume is not yet recorded as holding the data of the task's replica. False if the copy on its node
      * is retired, because that copy was abandoned deliberately.
      */
-    private static boolean needsClaim(Draft draft, LocalVolume volume, Task task) {
+    private static boolean needsClaim(TickDraft draft, LocalVolume volume, Task task) {
         var node = task.node().orElseThrow();
         return task.slot() instanceof Slot.Replica(int slot)
                 && !volume.claims()
@@ -117,7 +117,7 @@ final class VolumeLocator implements Stage {
      * Records the task's volumes on its node. {@code filter} selects them, and receives each volume's record from
      * before the change.
      */
-    private static void record(Draft draft, Task task, Predicate<LocalVolume> filter) {
+    private static void record(TickDraft draft, Task task, Predicate<LocalVolume> filter) {
         var state = draft.state();
         for (var change : draft.volumes()
                 .records(state, draft.spec(task), task.slot(), task.node().orElseThrow())) {

@@ -26,7 +26,7 @@ final class VolumeOwners implements Stage {
     private static final String EXTERNAL = "";
 
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         if (!draft.sweeps() || draft.state().settings().format() < MIN_LOG_FORMAT) {
             return;
         }
@@ -60,7 +60,7 @@ final class VolumeOwners implements Stage {
         }
     }
 
-    private static void record(Draft draft, SharedStorage sharedStorage, String name, SortedSet<String> owners) {
+    private static void record(TickDraft draft, SharedStorage sharedStorage, String name, SortedSet<String> owners) {
         var existing = draft.state().volumes().get(name);
         var previousOwner = existing.flatMap(LocalVolume::owner);
         var owner = previousOwner

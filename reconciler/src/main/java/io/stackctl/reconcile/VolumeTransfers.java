@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 final class VolumeTransfers implements Stage {
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
 
         if (draft.sweeps()) {
             draft.state().volumes().forEach(volume -> expire(draft, volume));
@@ -28,7 +28,7 @@ final class VolumeTransfers implements Stage {
         }
     }
 
-    private static void expire(Draft draft, LocalVolume volume) {
+    private static void expire(TickDraft draft, LocalVolume volume) {
         volume.transfer().ifPresent(transfer -> {
             if (draft.now().isBefore(transfer.until())) {
                 draft.wakeAt(transfer.until());
@@ -38,7 +38,7 @@ final class VolumeTransfers implements Stage {
         });
     }
 
-    private static boolean usesVolumeInTransfer(Draft draft, Task task) {
+    private static boolean usesVolumeInTransfer(TickDraft draft, Task task) {
         var spec = draft.spec(task);
         return task.node().isPresent()
                 && VolumeMount.any(spec)

@@ -15,8 +15,8 @@ final class VxlanIds {
 
     private VxlanIds() {}
 
-    static void allocate(Draft draft) {
-        if (!draft.state().settings().joinsNodes()) {
+    static void allocate(TickDraft draft) {
+        if (!draft.state().settings().supportsMultiNodeNetworks()) {
             return;
         }
         for (var network : draft.state().networks()) {

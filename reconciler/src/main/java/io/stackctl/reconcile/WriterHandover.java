@@ -9,7 +9,7 @@ import io.stackctl.cluster.Desired;
  */
 final class WriterHandover implements Stage {
     @Override
-    public void run(Draft draft) {
+    public void run(TickDraft draft) {
         var writers = new Writers(draft);
         for (var service : draft.services()) {
             if (service.removing() || draft.spec(service).mode().job()) {

@@ -35,10 +35,10 @@ final class WriterRanks {
         }
     }
 
-    private final Draft draft;
+    private final TickDraft draft;
     private final Map<SpecKey, Map<String, Rank>> cache = new TreeMap<>();
 
-    WriterRanks(Draft draft) {
+    WriterRanks(TickDraft draft) {
         this.draft = draft;
     }
 
@@ -85,7 +85,7 @@ final class WriterRanks {
             return service.spec();
         }
         SpecKey deployed = Release.key(current.get(), service.id()).orElse(service.spec());
-        boolean awaitsPreDeploy = current.get().waits();
+        boolean awaitsPreDeploy = current.get().awaitsPreDeploy();
         boolean rolledBackAlone = deployed.version().compareTo(service.version()) > 0;
         return awaitsPreDeploy || rolledBackAlone ? deployed : service.spec();
     }

@@ -45,18 +45,18 @@ final class Writers {
         }
     }
 
-    private final Draft draft;
+    private final TickDraft draft;
     private final WriterRanks ranks;
     private final Map<ServiceId, Map<String, Boolean>> departures = new TreeMap<>();
     private @Nullable Map<String, Map<ServiceId, List<TaskKey>>> liveTasksByStorage;
 
-    Writers(Draft draft) {
+    Writers(TickDraft draft) {
         this.draft = draft;
         this.ranks = new WriterRanks(draft);
     }
 
     /** Why the task must not start yet; empty if no rival is in its way. */
-    Optional<WaitReason> obstacle(Task task) {
+    Optional<WaitReason> waitReason(Task task) {
         for (Writer own : writers(task)) {
             Optional<Writer> blocker = findRival(
                     own, rival -> mayRun(rival.task()) || (rival.outranks(own) && isAboutToRun(rival.task())));
@@ -86,12 +86,14 @@ final class Writers {
     }
 
     private static boolean mayRun(Task task) {
-        return task.desired() != Desired.READY && (task.wanted() || task.node().isPresent());
+        return task.desired() != Desired.READY
+                && (task.shouldRun() || task.node().isPresent());
     }
 
     /** Includes a pending restart, so that a rival does not take the storage between two attempts. */
     private static boolean isAboutToRun(Task task) {
-        return task.staying() && (task.phase() == Phase.READY || task.after().isPresent());
+        return task.occupiesSlot()
+                && (task.phase() == Phase.READY || task.after().isPresent());
     }
 
     private static boolean waitsOnlyForStorage(Task task) {

@@ -37,12 +37,12 @@ public final class Claims {
     }
 
     private static Stream<Reservation> reserved(Release release) {
-        var waiting = Stream.of(release.revision()).filter(StackRevision::waits);
-        var fallback = release.fallback().filter(_ -> release.mustAllowRollback()).stream();
+        var waiting = Stream.of(release.revision()).filter(StackRevision::awaitsPreDeploy);
+        var fallback = release.rollbackTarget().filter(_ -> release.mustAllowRollback()).stream();
         return Stream.concat(waiting, fallback)
                 .flatMap(revision -> revision.services().values().stream()
                         .filter(key -> release.changes(key.service()))
-                        .filter(key -> revision.waits()
+                        .filter(key -> revision.awaitsPreDeploy()
                                 || release.service(key.service()).isPresent()
                                 || release.displaced(key))
                         .map(key -> new Reservation(

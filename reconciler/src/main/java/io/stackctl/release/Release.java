@@ -39,14 +39,14 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
     public ReleaseState state() {
         return switch (revision.result()) {
             case SETTLED, SUPERSEDED -> ReleaseState.SETTLED;
-            case FAILED -> fallback().isPresent() ? ReleaseState.ROLLING_BACK : ReleaseState.FAILED;
+            case FAILED -> rollbackTarget().isPresent() ? ReleaseState.ROLLING_BACK : ReleaseState.FAILED;
             case PAUSED -> services().allMatch(Release::isUnpausedOrCanary) ? ReleaseState.CANARY : ReleaseState.PAUSED;
             case ROLLING -> stateWhileRolling();
         };
     }
 
     private ReleaseState stateWhileRolling() {
-        if (revision.waits()) {
+        if (revision.awaitsPreDeploy()) {
             return ReleaseState.PREPARING;
         }
         boolean restoring = revision.restores().isPresent() && services().anyMatch(Release::isRollingBack);
@@ -63,7 +63,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
     }
 
     /** The revision that a rollback of the release restores: the last one that settled. */
-    public Optional<StackRevision> fallback() {
+    public Optional<StackRevision> rollbackTarget() {
         return stack.settledBefore();
     }
 
@@ -83,7 +83,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
      * prunes it.
      */
     public boolean changes(ServiceId service) {
-        Optional<StackRevision> lastSettled = fallback();
+        Optional<StackRevision> lastSettled = rollbackTarget();
         return lastSettled.isEmpty() || !key(lastSettled.get(), service).equals(key(service));
     }
 
@@ -91,7 +91,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
      * Whether the release controls the service's rollout. The rollout then uses the release's failure action, and if it
      * fails, the release fails.
      */
-    public boolean drives(Service service) {
+    public boolean controlsRolloutOf(Service service) {
         if (!undecided()) {
             return false;
         }
@@ -103,15 +103,15 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
             return true;
         }
         // A service that the release has updated stays under its control when an operator scales it.
-        boolean updatedByRelease = !revision.waits() && changes(service.id());
+        boolean updatedByRelease = !revision.awaitsPreDeploy() && changes(service.id());
         return updatedByRelease && Scaling.only(cluster.spec(released.get()), cluster.spec(service));
     }
 
-    /** The failure action for a service that the release {@link #drives}. */
+    /** The failure action for a service that the release {@link #controlsRolloutOf}. */
     public Rollout.OnFailure onFailure(ServiceSpec spec) {
         // While pre-deploy commands run, a failed dependency cancels the release, so the dependency must not roll back
         // on its own.
-        return revision.waits() ? Rollout.OnFailure.PAUSE : requestedAction(spec);
+        return revision.awaitsPreDeploy() ? Rollout.OnFailure.PAUSE : requestedAction(spec);
     }
 
     private Rollout.OnFailure requestedAction(ServiceSpec spec) {
@@ -179,7 +179,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
 
     /** Why the service's rollout failed; empty if it did not, or was paused on request. */
     public static Optional<Progress.Paused> failure(Service service) {
-        return service.progress() instanceof Progress.Paused paused && !paused.asked()
+        return service.progress() instanceof Progress.Paused paused && !paused.userRequested()
                 ? Optional.of(paused)
                 : Optional.empty();
     }
@@ -195,7 +195,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
         }
         String name = cluster.spec(key).name();
         List<PortSpec> ownPorts = new ArrayList<>(cluster.spec(key).ports());
-        StackRevision previous = fallback().orElseThrow();
+        StackRevision previous = rollbackTarget().orElseThrow();
         for (StackRevision next : stack.revisions()) {
             if (next.number() <= previous.number()) {
                 continue;
@@ -231,10 +231,22 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
 
     private static boolean isUnpausedOrCanary(Service service) {
         return !(service.progress() instanceof Progress.Paused paused)
-                || (paused.asked() && service.canary().isPresent());
+                || (paused.userRequested() && service.canary().isPresent());
     }
 
     private static boolean isRollingBack(Service service) {
         return service.progress() instanceof Progress.Rolling rolling && rolling.direction() == Progress.Direction.BACK;
+    }
+
+    /** @deprecated Use {@link #rollbackTarget}. */
+    @Deprecated
+    public Optional<StackRevision> fallback() {
+        return rollbackTarget();
+    }
+
+    /** @deprecated Use {@link #controlsRolloutOf}. */
+    @Deprecated
+    public boolean drives(Service service) {
+        return controlsRolloutOf(service);
     }
 }

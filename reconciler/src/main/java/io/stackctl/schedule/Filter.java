@@ -70,7 +70,7 @@ enum Filter {
     VERSION("outdated daemon on 1 node", "outdated daemon on %d nodes") {
         @Override
         boolean passes(Demand demand, NodeCandidate candidate) {
-            return candidate.node().description().formats() >= demand.format();
+            return candidate.node().description().maxLogFormat() >= demand.format();
         }
 
         @Override

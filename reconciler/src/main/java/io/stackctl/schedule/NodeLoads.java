@@ -78,7 +78,7 @@ public final class NodeLoads {
         for (var service : loads.demands.servicesThatOccupyNodes()) {
             for (var task : state.tasks().of(service)) {
                 if (task.alive()) {
-                    loads.nodeOf(task).ifPresent(load -> load.reserve(loads.demand(task.spec()), task.wanted()));
+                    loads.nodeOf(task).ifPresent(load -> load.reserve(loads.demand(task.spec()), task.shouldRun()));
                 }
             }
         }
@@ -126,8 +126,8 @@ public final class NodeLoads {
     /** Adds a task to its node's load. Has no effect if the task has no node. */
     public void add(Task task) {
         task.node().map(byId::get).ifPresent(load -> {
-            load.reserve(demands.of(task.spec()), task.wanted());
-            if (task.wanted()) {
+            load.reserve(demands.of(task.spec()), task.shouldRun());
+            if (task.shouldRun()) {
                 service(task.service()).add(load.index(), 1);
             }
         });
@@ -136,8 +136,8 @@ public final class NodeLoads {
     /** Removes a task that {@link #of} or {@link #add} counted. Pass the task as it was when it was counted. */
     public void remove(Task task) {
         task.node().map(byId::get).ifPresent(load -> {
-            load.release(demands.of(task.spec()), task.wanted());
-            if (task.wanted()) {
+            load.release(demands.of(task.spec()), task.shouldRun());
+            if (task.shouldRun()) {
                 service(task.service()).add(load.index(), -1);
             }
         });
@@ -154,7 +154,7 @@ public final class NodeLoads {
     private ServiceLoad count(Table<TaskId, Task> serviceTasks) {
         var counted = new ServiceLoad();
         for (var task : serviceTasks) {
-            if (task.alive() && task.wanted()) {
+            if (task.alive() && task.shouldRun()) {
                 nodeOf(task).ifPresent(load -> counted.add(load.index(), 1));
             }
         }

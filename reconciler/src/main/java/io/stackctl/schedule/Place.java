@@ -16,7 +16,7 @@ public record Place(Slot slot, List<Task> tasks) {
     public static List<Place> all(Iterable<Task> tasks) {
         var sorted = new ArrayList<Task>();
         tasks.forEach(sorted::add);
-        sorted.sort(Comparator.comparing(Task::slot).thenComparing(Task::born));
+        sorted.sort(Comparator.comparing(Task::slot).thenComparing(Task::creationOrder));
         var places = new ArrayList<Place>();
         for (int from = 0; from < sorted.size(); ) {
             var slot = sorted.get(from).slot();
@@ -35,17 +35,17 @@ public record Place(Slot slot, List<Task> tasks) {
     }
 
     /** The tasks that fill the slot, oldest first: usually one, two during a replacement, or none. */
-    public List<Task> staying() {
+    public List<Task> occupants() {
         // Fast path: most slots hold a single task.
         if (tasks.size() == 1) {
-            return tasks.getFirst().staying() ? tasks : List.of();
+            return tasks.getFirst().occupiesSlot() ? tasks : List.of();
         }
-        return tasks.stream().filter(Task::staying).toList();
+        return tasks.stream().filter(Task::occupiesSlot).toList();
     }
 
-    public boolean hasStaying() {
+    public boolean isOccupied() {
         for (var task : tasks) {
-            if (task.staying()) {
+            if (task.occupiesSlot()) {
                 return true;
             }
         }
@@ -56,8 +56,8 @@ public record Place(Slot slot, List<Task> tasks) {
      * The task that left the slot empty because it ended or had to leave its node, and its restart policy allows no
      * further attempt. The slot still counts as filled, and only a new spec gives it a new task.
      */
-    public Optional<Task> givenUp() {
-        if (hasStaying()) {
+    public Optional<Task> finalAttempt() {
+        if (isOccupied()) {
             return Optional.empty();
         }
         for (int i = tasks.size() - 1; i >= 0; i--) {
@@ -65,7 +65,7 @@ public record Place(Slot slot, List<Task> tasks) {
             if (task.desired() == Desired.SHUTDOWN || isStoppingToward(task, Desired.SHUTDOWN)) {
                 return Optional.of(task);
             }
-            if (task.desired() == Desired.REMOVE || task.going()) {
+            if (task.desired() == Desired.REMOVE || task.isTerminating()) {
                 return Optional.empty();
             }
         }
@@ -82,7 +82,7 @@ public record Place(Slot slot, List<Task> tasks) {
 
     /** Whether the slot counts toward the service. Other slots only hold tasks that are being removed. */
     public boolean inUse() {
-        return hasStaying() || givenUp().isPresent();
+        return isOccupied() || finalAttempt().isPresent();
     }
 
     /**
@@ -91,7 +91,25 @@ public record Place(Slot slot, List<Task> tasks) {
      */
     public boolean endedBy(Instant when) {
         return inUse()
-                && staying().stream().noneMatch(Task::alive)
+                && occupants().stream().noneMatch(Task::alive)
                 && !newest().status().at().isAfter(when);
+    }
+
+    /** @deprecated Use {@link #occupants}. */
+    @Deprecated
+    public List<Task> staying() {
+        return occupants();
+    }
+
+    /** @deprecated Use {@link #isOccupied}. */
+    @Deprecated
+    public boolean hasStaying() {
+        return isOccupied();
+    }
+
+    /** @deprecated Use {@link #finalAttempt}. */
+    @Deprecated
+    public Optional<Task> givenUp() {
+        return finalAttempt();
     }
 }

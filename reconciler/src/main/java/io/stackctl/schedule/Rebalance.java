@@ -45,7 +45,7 @@ public final class Rebalance {
                 state.tasks()
                         .of(service.id())
                         .values()
-                        .filter(task -> task.staying()
+                        .filter(task -> task.occupiesSlot()
                                 && task.phase() == Phase.RUNNING
                                 && task.node().isPresent())
                         .sorted(Comparator.comparing(Task::slot).reversed())

@@ -50,7 +50,7 @@ final class RecentFailures {
         failed.values().forEach(slot -> slot.forEach(task -> found.add(failure(task, 1))));
         for (var task : tasks) {
             var slotFailures = failed.get(task.slot());
-            if (slotFailures != null && task.wanted() && task.alive()) {
+            if (slotFailures != null && task.shouldRun() && task.alive()) {
                 addReapedFailures(task, slotFailures, since, found);
             }
         }
@@ -60,7 +60,7 @@ final class RecentFailures {
     private static void addReapedFailures(Task newest, List<Task> slotFailures, Instant since, List<Failure> found) {
         var kept = slotFailures.stream()
                 .filter(task -> task.version().equals(newest.version()))
-                .sorted(Comparator.comparing(Task::born))
+                .sorted(Comparator.comparing(Task::creationOrder))
                 .toList();
         long restarts = newest.attempts().recent().stream()
                 .filter(at -> at.isAfter(since))

@@ -40,7 +40,7 @@ public final class ScaleDown {
 
     private static Optional<Task> runningTask(Place place) {
         return place.tasks().stream()
-                .filter(task -> task.staying() && task.phase() == Phase.RUNNING)
+                .filter(task -> task.occupiesSlot() && task.phase() == Phase.RUNNING)
                 .findFirst();
     }
 
@@ -49,7 +49,7 @@ public final class ScaleDown {
      * is assigned to.
      */
     private static Optional<NodeId> node(Place place) {
-        var staying = place.staying();
+        var staying = place.occupants();
         var current =
                 runningTask(place).or(() -> staying.size() == 1 ? Optional.of(staying.getFirst()) : Optional.empty());
         return current.flatMap(Task::node);

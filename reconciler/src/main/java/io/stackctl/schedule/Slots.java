@@ -57,7 +57,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         var kept = new ArrayList<Place>();
         var surplus = new ArrayList<Place>();
         for (var place : places) {
-            boolean finished = place.inUse() && place.staying().stream().noneMatch(Task::alive);
+            boolean finished = place.inUse() && place.occupants().stream().noneMatch(Task::alive);
             (spec.mode().job() && finished ? kept : surplus).add(place);
         }
         return new Slots(kept, surplus, List.of(), kept.size());
@@ -72,7 +72,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         var surplus = new ArrayList<Place>();
         int ended = 0;
         for (var place : places.reversed()) {
-            boolean active = place.staying().stream().anyMatch(Task::alive);
+            boolean active = place.occupants().stream().anyMatch(Task::alive);
             ended += active || !place.inUse() ? 0 : 1;
             (place.inUse() && (active || ended <= keep) ? kept : surplus).add(place);
         }

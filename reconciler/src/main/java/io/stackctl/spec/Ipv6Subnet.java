@@ -34,19 +34,19 @@ public record Ipv6Subnet(Ipv6Address base, int prefix) implements Comparable<Ipv
     }
 
     /** The IPv6 address derived from the given IPv4 address. */
-    public Ipv6Address beside(Ipv4Address address) {
+    public Ipv6Address deriveFrom(Ipv4Address address) {
         return new Ipv6Address(base.high(), base.low() | address.unsigned());
     }
 
     /** The IPv6 range derived from the given IPv4 range. */
-    public Ipv6Subnet beside(Subnet range) {
-        return new Ipv6Subnet(beside(range.base()), LONGEST + range.prefix());
+    public Ipv6Subnet deriveFrom(Subnet range) {
+        return new Ipv6Subnet(deriveFrom(range.base()), LONGEST + range.prefix());
     }
 
     /** The IPv4 address from which the given address was derived, or empty if it is not a derived address. */
     public Optional<Ipv4Address> ipv4(Ipv6Address address) {
         var ipv4 = new Ipv4Address((int) address.low());
-        return beside(ipv4).equals(address) ? Optional.of(ipv4) : Optional.empty();
+        return deriveFrom(ipv4).equals(address) ? Optional.of(ipv4) : Optional.empty();
     }
 
     public boolean contains(Ipv6Address address) {
@@ -76,5 +76,17 @@ public record Ipv6Subnet(Ipv6Address base, int prefix) implements Comparable<Ipv
     @Override
     public String toString() {
         return base + "/" + prefix;
+    }
+
+    /** @deprecated Use {@link #deriveFrom}. */
+    @Deprecated
+    public Ipv6Address beside(Ipv4Address address) {
+        return deriveFrom(address);
+    }
+
+    /** @deprecated Use {@link #deriveFrom}. */
+    @Deprecated
+    public Ipv6Subnet beside(Subnet range) {
+        return deriveFrom(range);
     }
 }

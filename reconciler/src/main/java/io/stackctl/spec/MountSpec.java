@@ -46,7 +46,7 @@ public sealed interface MountSpec {
         }
 
         /** The driver that the engine uses to create the volume, with the default filled in. */
-        public Driver maker() {
+        public Driver effectiveDriver() {
             var declared = driver.orElseGet(() -> new Driver("", Immutable.emptyMap()));
             return declared.name().isEmpty() ? new Driver(LOCAL, declared.options()) : declared;
         }
@@ -56,7 +56,7 @@ public sealed interface MountSpec {
          * count, because it may be shared storage.
          */
         public boolean onNodeDisk() {
-            var effective = maker();
+            var effective = effectiveDriver();
             return name.isPresent()
                     && effective.name().equals(LOCAL)
                     && !effective.options().containsKey("device");
@@ -75,6 +75,12 @@ public sealed interface MountSpec {
         /** Whether the volume has a driver or labels, as every non-external volume of a stack does. */
         public boolean described() {
             return driver.isPresent() || !labels.isEmpty();
+        }
+
+        /** @deprecated Use {@link #effectiveDriver}. */
+        @Deprecated
+        public Driver maker() {
+            return effectiveDriver();
         }
     }
 

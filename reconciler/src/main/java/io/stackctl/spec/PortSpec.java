@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param target the port inside the container
  * @param published the external port; empty to have the cluster assign one
  * @param hostAddress the address to listen on, such as {@code 127.0.0.1}; empty for all addresses
- * @param park how long nodes hold a new connection while no task is serving; empty for the default
+ * @param parkTimeout how long nodes hold a new connection while no task is serving; empty for the default
  * @param proxyProtocol whether each connection starts with a PROXY protocol version 2 header that carries the client's
  *     address
  */
@@ -19,13 +19,17 @@ public record PortSpec(
         Protocol protocol,
         PublishMode mode,
         Optional<String> hostAddress,
-        Optional<Duration> park,
+        Optional<Duration> parkTimeout,
         boolean proxyProtocol) {
     /**
      * The maximum time that nodes hold a new connection while no task is serving, regardless of the spec, because each
      * waiting connection uses a socket.
      */
-    public static final Duration LONGEST_PARK = Duration.ofMinutes(10);
+    public static final Duration MAX_PARK_TIMEOUT = Duration.ofMinutes(10);
+
+    /** @deprecated Use {@link #MAX_PARK_TIMEOUT}. */
+    @Deprecated
+    public static final Duration LONGEST_PARK = MAX_PARK_TIMEOUT;
 
     /** The transport protocol of a port. */
     public enum Protocol {
@@ -71,6 +75,12 @@ public record PortSpec(
 
     /** Returns a copy with the published port that the cluster assigned. */
     public PortSpec withPublished(Optional<Integer> number) {
-        return new PortSpec(target, number, protocol, mode, hostAddress, park, proxyProtocol);
+        return new PortSpec(target, number, protocol, mode, hostAddress, parkTimeout, proxyProtocol);
+    }
+
+    /** @deprecated Use {@link #parkTimeout}. */
+    @Deprecated
+    public Optional<Duration> park() {
+        return parkTimeout;
     }
 }

@@ -32,7 +32,13 @@ public record Schedule(String cron, String zone, Overlap overlap, int keep) {
     }
 
     /** The cron expression and the time zone, which together determine the run times. */
-    public String timetable() {
+    public String cronWithZone() {
         return cron + " " + zone;
+    }
+
+    /** @deprecated Use {@link #cronWithZone}. */
+    @Deprecated
+    public String timetable() {
+        return cronWithZone();
     }
 }

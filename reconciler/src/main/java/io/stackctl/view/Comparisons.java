@@ -8,12 +8,16 @@ import java.util.function.BiFunction;
  */
 public interface Comparisons {
     /** Caches nothing. */
-    Comparisons ANEW = new Comparisons() {
+    Comparisons UNCACHED = new Comparisons() {
         @Override
         public <T, D> D between(T before, T after, BiFunction<T, T, D> difference) {
             return difference.apply(before, after);
         }
     };
+
+    /** @deprecated Use {@link #UNCACHED}. */
+    @Deprecated
+    Comparisons ANEW = UNCACHED;
 
     /**
      * {@code difference} must be a pure function of its immutable arguments, and the same instance on every call, so

@@ -92,7 +92,7 @@ final class DnsHosts {
         return state.services()
                 .get(id)
                 .filter(service -> state.spec(service).ports().stream()
-                        .allMatch(port -> port.park().isEmpty()))
+                        .allMatch(port -> port.parkTimeout().isEmpty()))
                 .map(Service::addresses)
                 .orElse(Immutable.emptyMap());
     }
@@ -147,7 +147,7 @@ final class DnsHosts {
         if (ServiceDnsNames.isStarting(task)) {
             return DnsHost.State.STARTING;
         }
-        return task.staying() && task.phase().compareTo(Phase.STARTING) < 0
+        return task.occupiesSlot() && task.phase().compareTo(Phase.STARTING) < 0
                 ? DnsHost.State.ASSIGNED
                 : DnsHost.State.STOPPING;
     }

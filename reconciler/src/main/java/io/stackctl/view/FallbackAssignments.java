@@ -24,7 +24,7 @@ public final class FallbackAssignments {
      * counts against the service. A failure for an outdated task must not block its replacement.
      */
     public static boolean needed(ClusterState state, Task task) {
-        return task.wanted()
+        return task.shouldRun()
                 && task.alive()
                 && state.services()
                         .get(task.service())
@@ -41,7 +41,7 @@ public final class FallbackAssignments {
     public static List<TaskAssignment> of(ClusterState state, Task task, Optional<TaskAssignment> previous) {
         var substitutes = new ArrayList<TaskAssignment>();
         previous.ifPresent(last -> substitutes.add(assignment(task, last.spec(), last.files())));
-        if (!task.wanted() || task.phase().compareTo(Phase.READY) >= 0) {
+        if (!task.shouldRun() || task.phase().compareTo(Phase.READY) >= 0) {
             var spec = state.specs().get(task.spec());
             spec.ifPresent(known -> substitutes.add(assignment(task, known, List.of())));
             substitutes.add(assignment(

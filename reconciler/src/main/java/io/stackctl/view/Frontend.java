@@ -16,10 +16,10 @@ import java.util.Optional;
  *     shutting down, which other nodes may learn about late, and tasks that are about to serve
  * @param transit the port on a node's {@link Transit} address that accepts forwarded traffic for this port; empty until
  *     the managers allocate it
- * @param park how long a new connection waits for a backend while there is none; empty for the node's default
+ * @param parkTimeout how long a new connection waits for a backend while there is none; empty for the node's default
  * @param proxyProtocol whether each connection starts with a PROXY protocol header that carries the client's address
- * @param alsoHeld the virtual IPs and port at which connections from containers also wait for a serving task, if the
- *     user configured {@code park}
+ * @param parkedServicePort the virtual IPs and port at which connections from containers also wait for a serving task,
+ *     if the user configured {@code x-park}
  */
 public record Frontend(
         int port,
@@ -30,9 +30,9 @@ public record Frontend(
         List<Backend> backends,
         List<Backend> leaving,
         Optional<Integer> transit,
-        Optional<Duration> park,
+        Optional<Duration> parkTimeout,
         boolean proxyProtocol,
-        Optional<ServicePort> alsoHeld) {
+        Optional<ServicePort> parkedServicePort) {
     /** A port on the service's virtual IPs. */
     public record ServicePort(List<Ipv4Address> addresses, int number) {
         public ServicePort {
@@ -71,9 +71,9 @@ public record Frontend(
                 serving,
                 nowLeaving,
                 transit,
-                park,
+                parkTimeout,
                 proxyProtocol,
-                alsoHeld);
+                parkedServicePort);
     }
 
     /** Creates a frontend with the default hold time for connections. */
@@ -111,9 +111,9 @@ public record Frontend(
                 serving,
                 List.of(),
                 Optional.empty(),
-                park,
+                parkTimeout,
                 proxyProtocol,
-                alsoHeld);
+                parkedServicePort);
     }
 
     public Frontend(
@@ -124,5 +124,17 @@ public record Frontend(
             String serviceName,
             List<Backend> backends) {
         this(port, protocol, hostAddress, service, serviceName, backends, List.of(), Optional.empty());
+    }
+
+    /** @deprecated Use {@link #parkTimeout}. */
+    @Deprecated
+    public Optional<Duration> park() {
+        return parkTimeout;
+    }
+
+    /** @deprecated Use {@link #parkedServicePort}. */
+    @Deprecated
+    public Optional<ServicePort> alsoHeld() {
+        return parkedServicePort;
     }
 }

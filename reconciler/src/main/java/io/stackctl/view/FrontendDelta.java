@@ -120,9 +120,9 @@ public record FrontendDelta(List<Frontend> put, SortedSet<Key> removed, SortedMa
             if (previous == null
                     || !previous.serviceName().equals(current.serviceName())
                     || !previous.transit().equals(current.transit())
-                    || !previous.park().equals(current.park())
+                    || !previous.parkTimeout().equals(current.parkTimeout())
                     || previous.proxyProtocol() != current.proxyProtocol()
-                    || !previous.alsoHeld().equals(current.alsoHeld())) {
+                    || !previous.parkedServicePort().equals(current.parkedServicePort())) {
                 return false;
             }
             changed.put(Key.of(current), Tasks.between(previous, current));

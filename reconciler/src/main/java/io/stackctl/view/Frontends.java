@@ -76,7 +76,7 @@ final class Frontends {
                 backends(state, port, serving),
                 backends(state, port, leaving),
                 transit.map(TransitPort::number),
-                port.park(),
+                port.parkTimeout(),
                 port.proxyProtocol(),
                 parkedServicePort(service, port));
     }
@@ -87,7 +87,7 @@ final class Frontends {
      * bound to one address, which containers cannot reach.
      */
     private static Optional<Frontend.ServicePort> parkedServicePort(Service service, PortSpec port) {
-        boolean parked = port.park().isPresent()
+        boolean parked = port.parkTimeout().isPresent()
                 && port.protocol() == PortSpec.Protocol.TCP
                 && port.hostAddress().isEmpty()
                 && !port.proxyProtocol()

@@ -90,14 +90,14 @@ public record PictureDelta(
                 after,
                 addedOrChanged(before.zones(), after.zones()),
                 before.frontends().equals(after.frontends()) ? Optional.empty() : Optional.of(after.frontends()),
-                Comparisons.ANEW,
+                Comparisons.UNCACHED,
                 Immutable.emptyMap(),
                 FrontendDelta.NONE);
     }
 
     /** Computes a smaller delta that contains only the changes within DNS zones and published ports. */
     public static PictureDelta inDetail(NodePicture before, NodePicture after) {
-        return inDetail(before, after, Comparisons.ANEW);
+        return inDetail(before, after, Comparisons.UNCACHED);
     }
 
     /** {@code comparisons} is shared by all callers that send the same change to other nodes. */

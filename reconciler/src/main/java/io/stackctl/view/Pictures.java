@@ -388,7 +388,7 @@ public record Pictures(
 
     private Optional<Transit> transit(NodeId node) {
         return transit(state, node)
-                .filter(address -> common.nodes().ways().containsKey(address))
+                .filter(address -> common.nodes().hostAddresses().containsKey(address))
                 .map(address -> new Transit(
                         address,
                         state.settings().dataPathPort(),

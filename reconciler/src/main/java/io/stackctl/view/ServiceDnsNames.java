@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /** Computes the DNS names that one service contributes to one network. */
 final class ServiceDnsNames {
     private static final Comparator<Task> BY_SLOT =
-            Comparator.<Task, Slot>comparing(Task::slot).thenComparing(Task::born);
+            Comparator.<Task, Slot>comparing(Task::slot).thenComparing(Task::creationOrder);
 
     private ServiceDnsNames() {}
 
@@ -60,7 +60,8 @@ final class ServiceDnsNames {
         return select(
                 tasks,
                 task -> task.alive()
-                        && (task.going() || (task.serving() instanceof Serving.Pending pending && pending.entering())));
+                        && (task.isTerminating()
+                                || (task.serving() instanceof Serving.Pending pending && pending.entering())));
     }
 
     /** The tasks whose process is running and that will serve once they are healthy. */
@@ -70,9 +71,9 @@ final class ServiceDnsNames {
 
     static boolean isStarting(Task task) {
         return task.serving() instanceof Serving.Pending
-                && task.wanted()
+                && task.shouldRun()
                 && (task.phase() == Phase.STARTING || task.phase() == Phase.RUNNING)
-                && !task.status().halted();
+                && !task.status().processExited();
     }
 
     private static List<Task> select(Table<TaskId, Task> tasks, Predicate<Task> filter) {

@@ -89,7 +89,7 @@ public enum StackPhase {
     }
 
     /** The reason for an automatic rollback, from the stack's history. Empty if there was none. */
-    public static Optional<String> whyBack(Stack stack) {
+    public static Optional<String> rollbackReason(Stack stack) {
         return wasRolledBack(stack) ? stack.current().map(StackRevision::message) : Optional.empty();
     }
 
@@ -99,5 +99,11 @@ public enum StackPhase {
         return revisions.size() > 1
                 && revisions.getLast().restores().isPresent()
                 && revisions.get(revisions.size() - 2).result() == StackRevision.Result.FAILED;
+    }
+
+    /** @deprecated Use {@link #rollbackReason}. */
+    @Deprecated
+    public static Optional<String> whyBack(Stack stack) {
+        return rollbackReason(stack);
     }
 }

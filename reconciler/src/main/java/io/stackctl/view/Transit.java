@@ -47,7 +47,7 @@ public record Transit(Ipv4Address own, int port, int prefix, TransitNodes all, i
      * Maps every node's address on this network (its transit address) to the host address that its packets are sent to.
      */
     public SortedMap<Ipv4Address, String> nodes() {
-        return all.ways();
+        return all.hostAddresses();
     }
 
     /** The WireGuard public keys of the nodes that support encryption, by transit address. */

@@ -17,14 +17,14 @@ import java.util.TreeSet;
 /**
  * The nodes of the routing mesh. The desired states of all nodes share one instance.
  *
- * @param ways maps each node's transit address, its address on the routing mesh network, to the host address that its
- *     packets are sent to
+ * @param hostAddresses maps each node's transit address, its address on the routing mesh network, to the host address
+ *     that its packets are sent to
  * @param down the lost nodes
  * @param keys the WireGuard public keys of the nodes that support encryption
  * @param ipv6 the nodes whose containers support IPv6
  */
 public record TransitNodes(
-        SortedMap<Ipv4Address, String> ways,
+        SortedMap<Ipv4Address, String> hostAddresses,
         SortedSet<Ipv4Address> down,
         SortedMap<Ipv4Address, String> keys,
         SortedSet<Ipv4Address> ipv6) {
@@ -41,7 +41,7 @@ public record TransitNodes(
 
     public TransitNodes {
         keys = Immutable.sorted((Map<Ipv4Address, String>) keys);
-        ways = Immutable.sorted((Map<Ipv4Address, String>) ways);
+        hostAddresses = Immutable.sorted((Map<Ipv4Address, String>) hostAddresses);
         down = Immutable.sorted((Collection<Ipv4Address>) down);
         ipv6 = Immutable.sorted((Collection<Ipv4Address>) ipv6);
     }
@@ -87,5 +87,11 @@ public record TransitNodes(
                 .get(node)
                 .filter(found -> found.status().state() == Node.State.DOWN)
                 .isPresent();
+    }
+
+    /** @deprecated Use {@link #hostAddresses}. */
+    @Deprecated
+    public SortedMap<Ipv4Address, String> ways() {
+        return hostAddresses;
     }
 }

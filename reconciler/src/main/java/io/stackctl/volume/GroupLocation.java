@@ -174,10 +174,11 @@ final class GroupLocation {
     /** For each slot with a live task, the newest task that has a node, unless that node is lost or drained. */
     private Stream<Task> placedTasks(Member member) {
         return places(member).stream()
-                .filter(place -> place.staying().stream().anyMatch(Task::alive))
-                .flatMap(place -> Stream.concat(place.staying().reversed().stream(), place.tasks().reversed().stream())
-                        .filter(task -> task.node().isPresent())
-                        .limit(1))
+                .filter(place -> place.occupants().stream().anyMatch(Task::alive))
+                .flatMap(
+                        place -> Stream.concat(place.occupants().reversed().stream(), place.tasks().reversed().stream())
+                                .filter(task -> task.node().isPresent())
+                                .limit(1))
                 .filter(task -> task.node()
                         .flatMap(state.nodes()::get)
                         .filter(Node::keepsTasks)
@@ -207,7 +208,7 @@ final class GroupLocation {
         return task.status().anonymousVolumes().values().stream().anyMatch(AnonymousVolumes::isEngineName)
                 || task.node()
                         .flatMap(state.nodes()::get)
-                        .filter(node -> node.description().formats() < SharedNamespaces.FORMAT)
+                        .filter(node -> node.description().maxLogFormat() < SharedNamespaces.FORMAT)
                         .isPresent();
     }
 

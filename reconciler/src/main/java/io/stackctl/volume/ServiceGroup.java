@@ -101,7 +101,7 @@ record ServiceGroup(List<Member> members) {
                 .values()
                 .filter(stack -> Namespace.of(sibling).equals(Optional.of(stack.name())))
                 .flatMap(stack -> Release.of(state, stack).stream())
-                .filter(release -> release.revision().waits())
+                .filter(release -> release.revision().awaitsPreDeploy())
                 .flatMap(release -> release.revision().services().values().stream())
                 .flatMap(key -> member(state, sibling, key).stream())
                 .filter(member -> member.name().equals(name))

@@ -57,7 +57,7 @@ final class SharedStorageUse {
         List<Task> sharedRuns = runs.stream().filter(this::isOnSharedNode).toList();
         Instant lastLocalUse = runs.stream()
                 .filter(task -> task.node().filter(volume::isOn).isPresent() && !isOnSharedNode(task))
-                .map(task -> task.staying() && task.alive()
+                .map(task -> task.occupiesSlot() && task.alive()
                         ? Instant.MAX
                         : task.status().at())
                 .max(Comparator.naturalOrder())
@@ -86,7 +86,7 @@ final class SharedStorageUse {
                 || task.status().runningSince().isPresent();
         return started
                 && VolumeMount.of(state.spec(task.spec()), task.slot()).stream()
-                        .anyMatch(mount -> mount.pins() && mount.name().equals(volume.name()));
+                        .anyMatch(mount -> mount.pinsToNode() && mount.name().equals(volume.name()));
     }
 
     private boolean isOnSharedNode(Task task) {

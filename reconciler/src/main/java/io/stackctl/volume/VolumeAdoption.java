@@ -106,7 +106,8 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             // Skip volumes that running tasks mount: the reconciler records their location from those tasks.
             state.tasks()
                     .values()
-                    .filter(task -> task.wanted() && task.alive() && task.node().isPresent())
+                    .filter(task ->
+                            task.shouldRun() && task.alive() && task.node().isPresent())
                     .forEach(task -> state.specs()
                             .get(task.spec())
                             .filter(spec ->

@@ -185,7 +185,7 @@ public final class VolumeAffinity {
                 .map(VolumeUsers.User::spec);
         var copies = UploadCopies.tasks(state, index, Stream.concat(Stream.of(spec), others));
         var live = copies.stream()
-                .filter(task -> task.staying() && task.alive())
+                .filter(task -> task.occupiesSlot() && task.alive())
                 .flatMap(task -> task.node().stream())
                 .toList();
         if (!live.isEmpty()) {

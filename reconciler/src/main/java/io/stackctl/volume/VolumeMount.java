@@ -24,9 +24,10 @@ import java.util.stream.IntStream;
  * A named, node-local volume as one task mounts it.
  *
  * @param name with its placeholders expanded
- * @param pins whether the task has to run where the data is: false for a disposable volume and for a global service
+ * @param pinsToNode whether the task has to run where the data is: false for a disposable volume and for a global
+ *     service
  */
-public record VolumeMount(String name, boolean readOnly, boolean pins) {
+public record VolumeMount(String name, boolean readOnly, boolean pinsToNode) {
     /** Bounds the work of one template; a name needs a few steps. */
     private static final long TEMPLATE_BUDGET = 10_000;
 
@@ -96,7 +97,7 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
     }
 
     private static VolumeMount merge(VolumeMount first, VolumeMount second) {
-        return new VolumeMount(first.name, first.readOnly && second.readOnly, first.pins || second.pins);
+        return new VolumeMount(first.name, first.readOnly && second.readOnly, first.pinsToNode || second.pinsToNode);
     }
 
     private static boolean hasPlaceholders(ServiceSpec spec) {
@@ -127,5 +128,11 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
         var task = new TaskKey(new ServiceId(id), new TaskId(id));
         return template.applyStrictly(
                 TaskPlaceholders.data(task, slot, spec, new NodeId(id), id, new Platform(id, id)), TEMPLATE_BUDGET);
+    }
+
+    /** @deprecated Use {@link #pinsToNode}. */
+    @Deprecated
+    public boolean pins() {
+        return pinsToNode;
     }
 }

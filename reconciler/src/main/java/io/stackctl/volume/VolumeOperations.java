@@ -67,7 +67,7 @@ public final class VolumeOperations {
             users.pinnedUsers(volume.get().name())
                     .filter(user -> VolumeMount.isOneOff(user.spec()))
                     .flatMap(user -> VolumeMount.of(user.spec()).stream())
-                    .filter(VolumeMount::pins)
+                    .filter(VolumeMount::pinsToNode)
                     .forEach(mount -> queue.add(mount.name()));
             // A group that is already split across nodes is brought together by moving its members one by one.
             users.pinnedUsers(volume.get().name())
@@ -79,7 +79,7 @@ public final class VolumeOperations {
                     .filter(member -> !GroupLocation.usesHostResources(member.spec())
                             && DataDirectory.of(member.spec()).isEmpty())
                     .flatMap(member -> VolumeMount.of(member.spec()).stream())
-                    .filter(VolumeMount::pins)
+                    .filter(VolumeMount::pinsToNode)
                     .forEach(mount -> queue.add(mount.name()));
         }
         return List.copyOf(found.values());
@@ -145,7 +145,7 @@ public final class VolumeOperations {
             }
             var oneOff = tasks(state, volume.name(), transfer::involves)
                     .filter(task ->
-                            task.wanted() && VolumeMount.isOneOff(state.spec(task.spec())) && !isLost(state, task))
+                            task.shouldRun() && VolumeMount.isOneOff(state.spec(task.spec())) && !isLost(state, task))
                     .findFirst();
             if (oneOff.isPresent()) {
                 return refused("job " + state.spec(oneOff.get().spec()).name() + " is using volume " + volume.name()
@@ -177,7 +177,7 @@ public final class VolumeOperations {
     public static List<Task> stopping(ClusterState state, String transfer) {
         return of(state, transfer).stream()
                 .flatMap(volume -> tasks(state, volume.name(), volume.transfer().orElseThrow()::involves))
-                .filter(task -> task.wanted() || !isLost(state, task))
+                .filter(task -> task.shouldRun() || !isLost(state, task))
                 .distinct()
                 .toList();
     }
@@ -257,7 +257,7 @@ public final class VolumeOperations {
             return refuseAsBusy(state, volume.get());
         }
         if (state.nodes().get(node).filter(Node::keepsTasks).isPresent()
-                && tasks(state, name, node::equals).anyMatch(Task::wanted)) {
+                && tasks(state, name, node::equals).anyMatch(Task::shouldRun)) {
             return refused("volume " + name + " is in use on node " + VolumeReasons.name(state, node)
                     + ", which is up; " + VolumeReasons.move(name) + ", or stop its services first");
         }

@@ -35,7 +35,9 @@ final class VolumeRecords {
         if (!state.settings().locatesVolumes() || isDerivedFromGlobalService(state, index, spec)) {
             return List.of();
         }
-        return VolumeMount.of(spec, slot).stream().filter(VolumeMount::pins).toList();
+        return VolumeMount.of(spec, slot).stream()
+                .filter(VolumeMount::pinsToNode)
+                .toList();
     }
 
     static LocalVolume volume(ClusterState state, VolumeMount mount) {
@@ -73,7 +75,7 @@ final class VolumeRecords {
         var filled = new TreeSet<Slot>();
         index.service(spec.name()).stream()
                 .flatMap(service -> state.tasks().of(service.id()).values())
-                .filter(Task::staying)
+                .filter(Task::occupiesSlot)
                 .forEach(task -> filled.add(task.slot()));
         return claim -> claim.slot() <= replicas || filled.contains(new Slot.Replica(claim.slot()));
     }

@@ -39,7 +39,7 @@ public final class VolumeUsers {
         }
         for (var stack : state.stacks()) {
             Release.of(state, stack)
-                    .filter(release -> release.revision().waits())
+                    .filter(release -> release.revision().awaitsPreDeploy())
                     .ifPresent(release -> release.revision().services().values().stream()
                             .filter(key -> release.changes(key.service()))
                             .forEach(key -> index.add(state.spec(key))));
@@ -78,7 +78,7 @@ public final class VolumeUsers {
      * follow their service.
      */
     Stream<User> pinnedUsers(String volume) {
-        return of(volume).stream().filter(user -> user.mount().pins() && !user.derived());
+        return of(volume).stream().filter(user -> user.mount().pinsToNode() && !user.derived());
     }
 
     /** The given volumes, and all volumes that a service mounts together with one of them, transitively. */
@@ -88,7 +88,7 @@ public final class VolumeUsers {
         while (!queue.isEmpty()) {
             pinnedUsers(queue.remove())
                     .flatMap(user -> VolumeMount.of(user.spec(), new Slot.Replica(1)).stream())
-                    .filter(mount -> mount.pins() && found.add(mount.name()))
+                    .filter(mount -> mount.pinsToNode() && found.add(mount.name()))
                     .forEach(mount -> queue.add(mount.name()));
         }
         return found;

@@ -153,10 +153,11 @@ class AnonymousVolumePlannerTest {
         var ended = Status.of(Phase.COMPLETE, Deploys.NOW, "finished");
         var report = ended.withAnonymousVolumes(Immutable.sorted(Map.of("/data", ENGINE_NAME)));
 
-        var received = tasks().getFirst().reporting(ended).hearing(report).orElseThrow();
+        var received =
+                tasks().getFirst().reporting(ended).applyStatusReport(report).orElseThrow();
 
         assertThat(received.status()).isEqualTo(report);
-        assertThat(received.hearing(report)).isEmpty();
+        assertThat(received.applyStatusReport(report)).isEmpty();
     }
 
     private static ServiceSpec db(int release) {

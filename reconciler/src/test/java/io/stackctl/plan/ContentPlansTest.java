@@ -95,6 +95,6 @@ class ContentPlansTest {
     }
 
     private static String refusal(ContentPlans.Outcome outcome) {
-        return ((ContentPlans.Outcome.Refused) outcome).why().sentence();
+        return ((ContentPlans.Outcome.Refused) outcome).why().message();
     }
 }

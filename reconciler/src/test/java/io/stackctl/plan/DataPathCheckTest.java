@@ -55,7 +55,7 @@ class DataPathCheckTest {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         NetworkPlans.Outcome.Refused.class,
-                        refused -> assertThat(refused.why().sentence())
+                        refused -> assertThat(refused.why().message())
                                 .contains(
                                         "subnet 198.19.4.0/24 overlaps 198.19.0.0/16, which nodes use for the routing mesh"));
     }

@@ -92,7 +92,7 @@ public final class Deploys {
         return switch (plan(spec, options)) {
             case Planned.Accepted(var plan) -> plan;
             case Planned.Refused(var reasons) ->
-                throw new AssertionError(reasons.stream().map(Refusal::sentence).toList());
+                throw new AssertionError(reasons.stream().map(Refusal::message).toList());
         };
     }
 
@@ -100,7 +100,7 @@ public final class Deploys {
         return switch (plan(spec, PLAIN)) {
             case Planned.Accepted(var plan) -> throw new AssertionError("accepted: " + plan.steps());
             case Planned.Refused(var reasons) ->
-                reasons.stream().map(Refusal::sentence).toList();
+                reasons.stream().map(Refusal::message).toList();
         };
     }
 

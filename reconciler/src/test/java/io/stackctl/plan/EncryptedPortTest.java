@@ -42,7 +42,7 @@ class EncryptedPortTest {
         assertThat(NetworkPlans.create(deploys.state(), encrypted("secret"), deploys.context()))
                 .isInstanceOfSatisfying(
                         NetworkPlans.Outcome.Refused.class,
-                        refused -> assertThat(refused.why().sentence()).isEqualTo("network \"secret\": " + TAKEN));
+                        refused -> assertThat(refused.why().message()).isEqualTo("network \"secret\": " + TAKEN));
         var bank = Specs.withNetworks(
                 Specs.stack("bank", Specs.service("bank_web", "bank_secret")), encrypted("bank_secret"));
         assertThat(deploys.refused(bank)).containsExactly("network \"bank_secret\": " + TAKEN);

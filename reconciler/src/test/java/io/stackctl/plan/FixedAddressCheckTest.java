@@ -75,7 +75,7 @@ class FixedAddressCheckTest {
         assertThat(ServicePlans.update(cluster.state(), live, live.version(), scaled, false, cluster.context()))
                 .isInstanceOfSatisfying(
                         ServicePlans.Outcome.Refused.class,
-                        refused -> assertThat(refused.reasons().getFirst().sentence())
+                        refused -> assertThat(refused.reasons().getFirst().message())
                                 .contains("cannot be shared by 3 tasks"));
     }
 

@@ -171,7 +171,7 @@ class ImageCatalogTest {
         addNode(8);
         var reference = deployUploadedImage();
         var stack = deploys.state().stacks().values().findFirst().orElseThrow();
-        deploys.change(new Change.PutStack(stack.onTheWayOut()));
+        deploys.change(new Change.PutStack(stack.markedForRemoval()));
         var uploaded = Deploys.NOW.plusSeconds(30);
         deploys.apply(ImageCatalog.add(
                 deploys.state(),

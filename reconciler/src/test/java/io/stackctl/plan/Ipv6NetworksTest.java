@@ -115,7 +115,7 @@ class Ipv6NetworksTest {
 
     private String refused(String subnet) {
         return switch (NetworkPlans.create(deploys.state(), network("other", subnet), deploys.context())) {
-            case NetworkPlans.Outcome.Refused(var why) -> why.sentence();
+            case NetworkPlans.Outcome.Refused(var why) -> why.message();
             case NetworkPlans.Outcome.Accepted(var network, var _) -> throw new AssertionError("accepted: " + network);
         };
     }

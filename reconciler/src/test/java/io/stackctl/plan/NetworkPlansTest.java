@@ -29,7 +29,7 @@ class NetworkPlansTest {
 
     private Network made(NetworkSpec spec) {
         return switch (NetworkPlans.create(deploys.state(), spec, deploys.context())) {
-            case NetworkPlans.Outcome.Refused(var why) -> throw new AssertionError(why.sentence());
+            case NetworkPlans.Outcome.Refused(var why) -> throw new AssertionError(why.message());
             case NetworkPlans.Outcome.Accepted(var network, var changes) -> {
                 deploys.apply(changes);
                 yield network;
@@ -39,7 +39,7 @@ class NetworkPlansTest {
 
     private static String why(NetworkPlans.Outcome outcome) {
         return switch (outcome) {
-            case NetworkPlans.Outcome.Refused(var why) -> why.sentence();
+            case NetworkPlans.Outcome.Refused(var why) -> why.message();
             case NetworkPlans.Outcome.Accepted(var network, var _) -> throw new AssertionError("accepted: " + network);
         };
     }
@@ -209,7 +209,7 @@ class NetworkPlansTest {
         assertThat(refused(Specs.network("ingress")))
                 .isEqualTo("operation is not permitted on predefined ingress network");
         assertThat(refused(Specs.network("host"))).isEqualTo("operation is not permitted on predefined host network");
-        assertThat(NetworkPlans.unknown(deploys.state(), "bridge").sentence())
+        assertThat(NetworkPlans.unknown(deploys.state(), "bridge").message())
                 .isEqualTo("bridge is a pre-defined network and cannot be removed");
     }
 }

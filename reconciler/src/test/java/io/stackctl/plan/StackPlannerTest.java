@@ -190,7 +190,7 @@ class StackPlannerTest {
     @Test
     void whatWasRemovedByHandIsShownAsDriftAndRecreated() {
         deployAndSettle(Specs.service("demo_web"));
-        deploys.change(new Change.PutService(web().onTheWayOut(Deploys.NOW)));
+        deploys.change(new Change.PutService(web().markedForRemoval(Deploys.NOW)));
 
         var plan = deploys.accepted(Specs.stack("demo", Specs.service("demo_web")), Deploys.PLAIN);
 
@@ -316,7 +316,7 @@ class StackPlannerTest {
         assertThat(web().progress())
                 .isInstanceOfSatisfying(
                         Progress.Rolling.class,
-                        rolling -> assertThat(rolling.born()).isEqualTo(begun.born()));
+                        rolling -> assertThat(rolling.startPosition()).isEqualTo(begun.startPosition()));
     }
 
     private Service web() {

@@ -46,7 +46,7 @@ class StackRemovalTest {
         var refused = (StackRemoval.Outcome.Refused) StackRemoval.plan(deploys.state(), "demo", Deploys.NOW);
 
         assertThat(refused.reasons())
-                .extracting(Refusal::sentence)
+                .extracting(Refusal::message)
                 .containsExactly("network 'demo_default' is in use by the following service: other_web");
     }
 }

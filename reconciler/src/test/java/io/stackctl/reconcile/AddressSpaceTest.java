@@ -90,7 +90,7 @@ class AddressSpaceTest {
 
     private static Network served(ClusterState state) {
         var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
-        var draft = new Draft(state, observed, () -> "id", TickWork.everything(state));
+        var draft = new TickDraft(state, observed, () -> "id", TickWork.everything(state));
         Subnets.allocate(draft);
         return draft.state().networks().values().findFirst().orElseThrow();
     }

@@ -134,7 +134,7 @@ class ServiceAllocationTest {
     private void put(Change... changes) {
         state = state.with(List.of(changes));
         var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
-        var draft = new Draft(state, observed, () -> "id", TickWork.everything(state));
+        var draft = new TickDraft(state, observed, () -> "id", TickWork.everything(state));
         new Allocator().run(draft);
         state = state.with(draft.changes());
     }

@@ -33,7 +33,7 @@ class SlotIndexTest {
                 index.remove(gone);
             } else {
                 var task = kind == 1
-                        ? there.remove(random.nextInt(there.size())).wanting(Desired.REMOVE)
+                        ? there.remove(random.nextInt(there.size())).withDesiredState(Desired.REMOVE)
                         : born(change, random);
                 there.add(task);
                 table = table.with(task);

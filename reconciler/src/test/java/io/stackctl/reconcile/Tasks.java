@@ -56,7 +56,7 @@ final class Tasks {
                 task.desired(),
                 status,
                 task.serving(),
-                task.born(),
+                task.creationOrder(),
                 task.createdAt(),
                 task.after(),
                 task.notBefore(),

@@ -86,7 +86,7 @@ class VxlanIdsTest {
     private void put(Change change) {
         state = state.with(change);
         var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
-        var draft = new Draft(state, observed, () -> "id", TickWork.everything(state));
+        var draft = new TickDraft(state, observed, () -> "id", TickWork.everything(state));
         new Allocator().run(draft);
         state = state.with(draft.changes());
     }

@@ -100,7 +100,7 @@ final class Cluster {
     /** Sets the desired state of all tasks to shutdown. They keep running. */
     void stopAll() {
         for (var task : state.tasks().values().toList()) {
-            apply(new Change.PutTask(task.wanting(Desired.SHUTDOWN)));
+            apply(new Change.PutTask(task.withDesiredState(Desired.SHUTDOWN)));
         }
     }
 

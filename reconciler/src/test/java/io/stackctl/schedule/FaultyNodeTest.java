@@ -100,7 +100,7 @@ class FaultyNodeTest {
                 task.desired(),
                 task.status(),
                 task.serving(),
-                task.born(),
+                task.creationOrder(),
                 task.createdAt(),
                 task.after(),
                 task.notBefore(),

@@ -49,13 +49,14 @@ class Ipv6AddressTest {
     void eachIpv4AddressOfANetworkHasItsOwnBesideIt() {
         var subnet = Ipv6Subnet.parse("fd00:1:2:3:ffff::/64").orElseThrow();
         var ipv4 = Ipv4Address.parse("198.51.100.7").orElseThrow();
-        var beside = subnet.beside(ipv4);
+        var beside = subnet.deriveFrom(ipv4);
         assertThat(beside).hasToString("fd00:1:2:3::c633:6407");
         assertThat(subnet.contains(beside)).isTrue();
         assertThat(subnet.ipv4(beside)).contains(ipv4);
         assertThat(subnet.ipv4(Ipv6Address.parse("fd00:1:2:3::1:c633:6407").orElseThrow()))
                 .isEmpty();
-        assertThat(subnet.beside(Subnet.parse("10.9.0.224/27").orElseThrow())).hasToString("fd00:1:2:3::a09:e0/123");
+        assertThat(subnet.deriveFrom(Subnet.parse("10.9.0.224/27").orElseThrow()))
+                .hasToString("fd00:1:2:3::a09:e0/123");
     }
 
     @ParameterizedTest

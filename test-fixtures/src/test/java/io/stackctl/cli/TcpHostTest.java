@@ -333,7 +333,7 @@ class TcpHostTest {
         var now = manager.state().trust().orElseThrow();
         var rotating = new RootRotationStart(now, Optional.empty(), Instant.now())
                 .begin(new RootRotationStart.RotationTarget("", "", List.of()));
-        own.setTrustedRoots(rotating.believed());
+        own.setTrustedRoots(rotating.trustedRoots());
         own.renew(issued(Authority.of(rotating).orElseThrow()));
         assertThat(good("--context prod node ls -q").out()).isEqualTo("manager1\n");
 

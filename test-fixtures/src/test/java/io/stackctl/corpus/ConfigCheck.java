@@ -20,7 +20,7 @@ final class ConfigCheck {
 
     /** {@code config --compat}. */
     static Verdict asPeer(CorpusCase one) {
-        ComposeLoader.Shown loaded = load(one, Reading.PEER);
+        ComposeLoader.Shown loaded = load(one, Reading.DOCKER_STACK);
         if (one.config().isEmpty() && loaded.tree().isPresent()) {
             return new Verdict.Different(List.of("accepted, but Docker refuses it"));
         }
@@ -29,9 +29,10 @@ final class ConfigCheck {
 
     /** {@code config} without {@code --compat}. */
     static Verdict asOurs(CorpusCase one) {
-        ComposeLoader.Shown loaded = load(one, Reading.OURS);
+        ComposeLoader.Shown loaded = load(one, Reading.STACKCTL);
         if (one.config().isEmpty() && loaded.tree().isPresent()) {
-            return new Verdict.Wider(load(one, Reading.PEER).diagnostics().errors());
+            return new Verdict.Wider(
+                    load(one, Reading.DOCKER_STACK).diagnostics().errors());
         }
         return compare(one, loaded);
     }

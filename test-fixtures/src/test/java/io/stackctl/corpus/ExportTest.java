@@ -40,7 +40,7 @@ class ExportTest {
             }
             var files = CaseFiles.of(Map.of(FILE, exported.file()));
             var after = stack(List.of(FILE), Environment.empty(), files);
-            var peer = ComposeLoader.load(List.of(FILE), Environment.empty(), files, Reading.PEER);
+            var peer = ComposeLoader.load(List.of(FILE), Environment.empty(), files, Reading.DOCKER_STACK);
             if (after.isEmpty() || !same(before.get(), after.get())) {
                 failing.add(one.id() + ": " + difference(before.get(), after, files));
             } else if (peer.diagnostics().hasErrors()) {
@@ -57,10 +57,10 @@ class ExportTest {
     }
 
     private static Optional<StackSpec> stack(List<String> names, Environment environment, CaseFiles files) {
-        var loaded = ComposeLoader.load(names, environment, files, Reading.OURS);
+        var loaded = ComposeLoader.load(names, environment, files, Reading.STACKCTL);
         return loaded.file()
-                .flatMap(file ->
-                        StackConverter.convert("stk", file, files, Reading.OURS).stack());
+                .flatMap(file -> StackConverter.convert("stk", file, files, Reading.STACKCTL)
+                        .stack());
     }
 
     private static boolean same(StackSpec before, StackSpec after) {
@@ -78,7 +78,7 @@ class ExportTest {
 
     private static String difference(StackSpec before, Optional<StackSpec> after, CaseFiles files) {
         if (after.isEmpty()) {
-            var loaded = ComposeLoader.load(List.of(FILE), Environment.empty(), files, Reading.OURS);
+            var loaded = ComposeLoader.load(List.of(FILE), Environment.empty(), files, Reading.STACKCTL);
             return "refused: " + loaded.diagnostics().errors().getFirst().message();
         }
         for (var service : before.services()) {

@@ -25,12 +25,13 @@ final class RequestCheck {
 
     static Verdict check(CorpusCase one) {
         Optional<JsonNode> expected = one.deploy().orElseThrow().requests();
-        ComposeLoader.Loaded loaded = ComposeLoader.load(one.names(), one.environment(), one.files(), Reading.PEER);
+        ComposeLoader.Loaded loaded =
+                ComposeLoader.load(one.names(), one.environment(), one.files(), Reading.DOCKER_STACK);
         if (loaded.file().isEmpty()) {
             return refused(expected.isEmpty(), loaded.diagnostics());
         }
         StackConverter.Converted converted =
-                StackConverter.convert(STACK, loaded.file().get(), one.files(), Reading.PEER);
+                StackConverter.convert(STACK, loaded.file().get(), one.files(), Reading.DOCKER_STACK);
         if (converted.stack().isEmpty()) {
             return refused(expected.isEmpty(), converted.diagnostics());
         }

@@ -142,9 +142,9 @@ class ReturnedSpecTest {
     }
 
     private static List<ServiceSpec> services(List<String> names, Environment environment, CaseFiles files) {
-        return ComposeLoader.load(names, environment, files, Reading.OURS)
+        return ComposeLoader.load(names, environment, files, Reading.STACKCTL)
                 .file()
-                .flatMap(file -> StackConverter.convert("shop", file, files, Reading.OURS)
+                .flatMap(file -> StackConverter.convert("shop", file, files, Reading.STACKCTL)
                         .stack())
                 .map(stack -> stack.services())
                 .orElse(List.of());

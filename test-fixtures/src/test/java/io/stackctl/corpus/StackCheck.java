@@ -24,12 +24,12 @@ final class StackCheck {
     private StackCheck() {}
 
     static Verdict check(CorpusCase one) {
-        ComposeLoader.Loaded loaded = ComposeLoader.load(one.names(), one.environment(), one.files(), Reading.OURS);
+        ComposeLoader.Loaded loaded = ComposeLoader.load(one.names(), one.environment(), one.files(), Reading.STACKCTL);
         if (loaded.file().isEmpty()) {
             return refused(one, loaded.diagnostics());
         }
         StackConverter.Converted converted =
-                StackConverter.convert(STACK, loaded.file().get(), one.files(), Reading.OURS);
+                StackConverter.convert(STACK, loaded.file().get(), one.files(), Reading.STACKCTL);
         if (converted.stack().isEmpty()) {
             return refused(one, converted.diagnostics());
         }
@@ -43,7 +43,8 @@ final class StackCheck {
     }
 
     private static List<Diagnostic> errorsOfPeersReading(CorpusCase one) {
-        ComposeLoader.Loaded loaded = ComposeLoader.load(one.names(), one.environment(), one.files(), Reading.PEER);
+        ComposeLoader.Loaded loaded =
+                ComposeLoader.load(one.names(), one.environment(), one.files(), Reading.DOCKER_STACK);
         return loaded.diagnostics().errors();
     }
 

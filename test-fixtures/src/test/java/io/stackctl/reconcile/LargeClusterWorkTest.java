@@ -48,7 +48,7 @@ class LargeClusterWorkTest {
 
         var drained = state.with(new Change.PutNode(node.with(Node.Availability.DRAIN, Instant.EPOCH)));
 
-        assertThat(memo.workFor(drained, OBSERVED).awake()).containsExactly(LargeCluster.serviceId(3));
+        assertThat(memo.workFor(drained, OBSERVED).dirtyServices()).containsExactly(LargeCluster.serviceId(3));
     }
 
     @Test
@@ -64,8 +64,8 @@ class LargeClusterWorkTest {
 
         while (wakeAt.isPresent() && parts.size() < 20) {
             var work = memo.workFor(touched, OBSERVED);
-            memo.recordIdle(touched, work, new Draft(touched, OBSERVED, () -> "id", work));
-            parts.add(work.awake());
+            memo.recordIdle(touched, work, new TickDraft(touched, OBSERVED, () -> "id", work));
+            parts.add(work.dirtyServices());
             wakeAt = work.wakeAt();
         }
 
@@ -83,7 +83,7 @@ class LargeClusterWorkTest {
 
         var last = rounds.next(new TickWork(services(0, 1, 2), false, Optional.empty()), state, later);
 
-        assertThat(last.awake()).isEqualTo(services(2));
+        assertThat(last.dirtyServices()).isEqualTo(services(2));
         assertThat(last.wakeAt()).contains(timer);
     }
 
@@ -95,8 +95,8 @@ class LargeClusterWorkTest {
         var rounds = new TickBatches(1);
         var whole = new TickWork(services(0, 1, 2), false, Optional.empty());
 
-        assertThat(rounds.next(whole, withGlobal, OBSERVED).awake()).isEqualTo(services(0, 2));
-        assertThat(rounds.next(whole, withGlobal, OBSERVED).awake()).isEqualTo(services(1, 2));
+        assertThat(rounds.next(whole, withGlobal, OBSERVED).dirtyServices()).isEqualTo(services(0, 2));
+        assertThat(rounds.next(whole, withGlobal, OBSERVED).dirtyServices()).isEqualTo(services(1, 2));
     }
 
     @Test
@@ -108,7 +108,7 @@ class LargeClusterWorkTest {
         var memo = new Memo(6);
         Reconciler.tick(damaged, skipping, () -> "id", memo);
 
-        assertThat(memo.workFor(damaged, skipping).awake()).isEmpty();
+        assertThat(memo.workFor(damaged, skipping).dirtyServices()).isEmpty();
     }
 
     private static List<ServiceId> services(int... indexes) {
@@ -120,7 +120,7 @@ class LargeClusterWorkTest {
         var tasks = state.tasks().of(LargeCluster.serviceId(0)).values().toList();
         var network = tasks.getFirst().addresses().getFirst().network();
         var ended = tasks.getFirst()
-                .hearing(Status.of(Phase.FAILED, Instant.EPOCH, ""))
+                .applyStatusReport(Status.of(Phase.FAILED, Instant.EPOCH, ""))
                 .orElseThrow();
 
         var halved = state.with(new Change.PutTask(ended));
@@ -148,7 +148,7 @@ class LargeClusterWorkTest {
         var range = Subnet.parse("10.2.200.0/27").orElseThrow();
         var attachable = network.withRanges(Immutable.sorted(Map.of(LargeCluster.nodeId(0), range)));
         var withRange = state.with(new Change.PutNetwork(attachable));
-        var removing = withRange.with(new Change.PutNetwork(attachable.onTheWayOut()));
+        var removing = withRange.with(new Change.PutNetwork(attachable.markedForRemoval()));
 
         assertThat(NetworkIndex.withRanges(state)).isEmpty();
         assertThat(NetworkIndex.withRanges(withRange)).containsExactly(attachable);

@@ -17,7 +17,7 @@ public final class StageTrace {
     /** Runs a full tick, without a memo. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Listener listener) {
         var work = TickWork.everything(state);
-        return Reconciler.result(work, run(new Draft(state, observed, ids, work), listener));
+        return Reconciler.result(work, run(new TickDraft(state, observed, ids, work), listener));
     }
 
     /** Runs a tick that skips what the memo knows to be up to date, as the daemon does. */
@@ -26,12 +26,12 @@ public final class StageTrace {
         if (work.isEmpty()) {
             return new Tick(List.of(), work.wakeAt());
         }
-        var draft = run(new Draft(state, observed, ids, work), listener);
+        var draft = run(new TickDraft(state, observed, ids, work), listener);
         memo.recordIdle(state, work, draft);
         return Reconciler.result(work, draft);
     }
 
-    private static Draft run(Draft draft, Listener listener) {
+    private static TickDraft run(TickDraft draft, Listener listener) {
         for (var stage : Reconciler.stages()) {
             var before = draft.state();
             stage.run(draft);

@@ -116,7 +116,7 @@ final class Agent {
             container = new Container(task.slot(), view.spec(task.spec()).pace().lease());
             containers.put(task.key(), container);
             engine.judgeSoon();
-            if (task.wanted()) {
+            if (task.shouldRun()) {
                 prepareSoon(task.key(), container);
             } else {
                 become(task.key(), container, Phase.SHUTDOWN);

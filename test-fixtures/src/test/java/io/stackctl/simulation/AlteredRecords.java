@@ -88,7 +88,7 @@ final class AlteredRecords {
                 Desired.READY,
                 task.status(),
                 task.serving(),
-                new Birth(task.born().revision(), task.born().ordinal() + 1_000),
+                new Birth(task.creationOrder().revision(), task.creationOrder().ordinal() + 1_000),
                 task.createdAt(),
                 Optional.empty(),
                 task.createdAt(),

@@ -22,8 +22,12 @@ final class AssignmentsComplete implements Invariant {
             if (change instanceof Change.PutTask(var task)
                     && task.phase() == Phase.ASSIGNED
                     && task.desired() != Desired.REMOVE
-                    && task.staying()) {
-                world.state.tasks().get(task.key()).filter(Task::staying).ifPresent(placed -> check(world, placed));
+                    && task.occupiesSlot()) {
+                world.state
+                        .tasks()
+                        .get(task.key())
+                        .filter(Task::occupiesSlot)
+                        .ifPresent(placed -> check(world, placed));
             }
         }
     }

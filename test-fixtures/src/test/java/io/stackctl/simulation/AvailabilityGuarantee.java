@@ -37,7 +37,7 @@ final class AvailabilityGuarantee {
     void serving(World world, Service service, int staying, int replicas) {
         // Replacements started before a pause are completed.
         boolean rolls = service.progress() instanceof Progress.Rolling
-                || (service.progress() instanceof Progress.Paused paused && paused.asked());
+                || (service.progress() instanceof Progress.Paused paused && paused.userRequested());
         if (staying >= replicas) {
             tasks = replicas;
             missing =

@@ -43,6 +43,6 @@ final class CanaryHolds implements Invariant {
     }
 
     private static boolean fills(Task task) {
-        return task.staying() && task.alive();
+        return task.occupiesSlot() && task.alive();
     }
 }

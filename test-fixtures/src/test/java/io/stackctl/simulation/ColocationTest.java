@@ -163,7 +163,7 @@ class ColocationTest {
         run(new OperatorCommand.Operate(Operation.STOP, "a", "vpn"));
 
         assertThat(ids("web")).isEmpty();
-        assertThat(tasks("web").filter(Task::staying))
+        assertThat(tasks("web").filter(Task::occupiesSlot))
                 .hasSize(2)
                 .allMatch(task -> task.waiting().orElse("").contains("namespaces of a_vpn"));
 

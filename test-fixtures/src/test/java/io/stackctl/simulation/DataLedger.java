@@ -129,7 +129,7 @@ final class DataLedger implements Invariant {
 
     @Override
     public void beforeStart(World world, NodeId node, TaskKey key) {
-        var task = world.state.tasks().get(key).filter(Task::staying);
+        var task = world.state.tasks().get(key).filter(Task::occupiesSlot);
         if (task.isEmpty()) {
             return;
         }

@@ -111,7 +111,7 @@ final class DataStays implements Invariant {
         world.state
                 .tasks()
                 .get(task)
-                .filter(found -> found.staying()
+                .filter(found -> found.occupiesSlot()
                         && RunOnce.source(world.state.spec(found.spec())).isEmpty())
                 .ifPresent(found -> check(world, found));
     }

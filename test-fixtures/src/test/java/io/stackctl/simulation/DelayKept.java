@@ -34,15 +34,15 @@ final class DelayKept implements Invariant {
     }
 
     private static boolean holds(World world, Service service, Progress.Rolling rolling, Rollout policy, Task task) {
-        boolean made =
-                task.born().compareTo(rolling.born()) >= 0 && task.version().equals(service.version());
+        boolean made = task.creationOrder().compareTo(rolling.startPosition()) >= 0
+                && task.version().equals(service.version());
         return made
                 && task.alive()
-                && task.staying()
+                && task.occupiesSlot()
                 && task.attempts().early() == 0
                 && task.status()
                         .runningSince()
-                        .or(() -> task.rests(world.now) ? Optional.of(task.createdAt()) : Optional.empty())
+                        .or(() -> task.awaitsNextRun(world.now) ? Optional.of(task.createdAt()) : Optional.empty())
                         .map(since -> world.now.isBefore(since.plus(policy.delay())))
                         .orElse(true);
     }

@@ -103,7 +103,7 @@ final class DependenciesFirst implements Invariant {
 
     private static boolean staying(ClusterState state, Service service) {
         for (var task : state.tasks().of(service.id())) {
-            if (task.staying()) {
+            if (task.occupiesSlot()) {
                 return true;
             }
         }

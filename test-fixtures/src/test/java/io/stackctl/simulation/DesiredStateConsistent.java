@@ -122,7 +122,7 @@ final class DesiredStateConsistent implements Invariant {
     private void send(NodeId node, NodePicture nodeState) {
         var before = Optional.ofNullable(reported.get(node));
         var message = before.map(old -> DesiredNodeStateCodec.toMessage(
-                        PictureDelta.inDetail(old, nodeState), old.transit(), Comparisons.ANEW))
+                        PictureDelta.inDetail(old, nodeState), old.transit(), Comparisons.UNCACHED))
                 .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState))
                 .setRevision(nodeState.revision().value())
                 .build();

@@ -65,12 +65,12 @@ class DrainTest {
     }
 
     private long staying() {
-        return world.tasks().stream().filter(Task::staying).count();
+        return world.tasks().stream().filter(Task::occupiesSlot).count();
     }
 
     private long wantedOnDrained() {
         return world.tasks().stream()
-                .filter(task -> task.wanted() && task.node().equals(Optional.of(DRAINED)))
+                .filter(task -> task.shouldRun() && task.node().equals(Optional.of(DRAINED)))
                 .count();
     }
 }

@@ -16,7 +16,7 @@ final class DrainedBeforeStop implements Invariant {
     public void changed(World world, String who, ClusterState state, Optional<Task> before, Task is) {
         if (before.isEmpty()
                 || !is.alive()
-                || is.status().halted()
+                || is.status().processExited()
                 || is.node().map(node -> World.down(state, node)).orElse(true)) {
             return;
         }
@@ -51,7 +51,7 @@ final class DrainedBeforeStop implements Invariant {
         for (var node : state.nodes()) {
             var agent = world.agents.get(node.id());
             if (!World.down(state, node.id())
-                    && !node.behind()
+                    && !node.isOutOfSync()
                     && agent != null
                     && agent.followed().compareTo(revision) < 0) {
                 return false;

@@ -56,7 +56,7 @@ class EncryptedNetworkTest {
 
     private long on(String node) {
         return world.tasks().stream()
-                .filter(Task::wanted)
+                .filter(Task::shouldRun)
                 .filter(task -> task.node().equals(Optional.of(new NodeId(node))))
                 .count();
     }

@@ -63,7 +63,7 @@ final class EncryptedTogether implements Invariant {
     private static boolean stays(ClusterState state, Task task) {
         return state.tasks()
                 .get(task.key())
-                .filter(known -> known.wanted()
+                .filter(known -> known.shouldRun()
                         && known.alive()
                         && known.node()
                                 .flatMap(id -> state.nodes().get(id))

@@ -48,7 +48,7 @@ final class EnoughServing implements Invariant {
             for (var task : world.state.tasks().of(service.id())) {
                 if (serves(world, task)) {
                     slots.add(task.slot());
-                    if (task.staying()) {
+                    if (task.occupiesSlot()) {
                         staying.add(task.slot());
                     }
                 }

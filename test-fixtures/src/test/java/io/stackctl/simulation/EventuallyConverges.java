@@ -22,10 +22,10 @@ final class EventuallyConverges implements Invariant {
             }
         }
         for (var task : world.tasks()) {
-            boolean pending = task.staying() && task.alive() && task.node().isEmpty();
+            boolean pending = task.occupiesSlot() && task.alive() && task.node().isEmpty();
             Violation.unless(!pending || task.waiting().isPresent(), "task is pending without a reason: %s", task);
-            Violation.unless(!task.going(), "task never finishes leaving: %s", task);
-            boolean stopping = !task.wanted() && task.alive();
+            Violation.unless(!task.isTerminating(), "task never finishes leaving: %s", task);
+            boolean stopping = !task.shouldRun() && task.alive();
             Violation.unless(!stopping || task.node().map(world::down).orElse(true), "task never stops: %s", task);
         }
     }
@@ -38,9 +38,9 @@ final class EventuallyConverges implements Invariant {
         int serving = 0;
         int excused = 0;
         for (var task : world.state.tasks().of(service.id())) {
-            if (task.staying() && task.serving() instanceof Serving.In && task.phase() == Phase.RUNNING) {
+            if (task.occupiesSlot() && task.serving() instanceof Serving.In && task.phase() == Phase.RUNNING) {
                 serving++;
-            } else if (task.staying() && task.alive()) {
+            } else if (task.occupiesSlot() && task.alive()) {
                 excused++; // The task is pending for a reason, or is waiting for its next attempt.
             }
         }

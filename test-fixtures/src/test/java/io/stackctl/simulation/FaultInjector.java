@@ -199,7 +199,7 @@ final class FaultInjector {
                 before.nanoCpus(),
                 before.memoryBytes(),
                 before.generic(),
-                before.formats(),
+                before.maxLogFormat(),
                 engine,
                 before.heapBytes(),
                 before.dataPath(),

@@ -222,7 +222,7 @@ final class Leader {
         return draft.tasks()
                 .get(report.task())
                 .filter(task -> task.node().equals(Optional.of(report.node())))
-                .flatMap(task -> task.hearing(status));
+                .flatMap(task -> task.applyStatusReport(status));
     }
 
     private void wake(Instant when) {

@@ -58,7 +58,7 @@ class LeaseTest {
 
     private Optional<Task> running() {
         return world.tasks().stream()
-                .filter(task -> task.staying() && task.phase() == Phase.RUNNING)
+                .filter(task -> task.occupiesSlot() && task.phase() == Phase.RUNNING)
                 .findFirst();
     }
 

@@ -73,7 +73,7 @@ class LostSuccessorTest {
     }
 
     private List<Task> staying() {
-        return world.tasks().stream().filter(Task::staying).toList();
+        return world.tasks().stream().filter(Task::occupiesSlot).toList();
     }
 
     private void run(Duration time) {

@@ -42,16 +42,16 @@ final class MonitorKept implements Invariant {
     }
 
     private static boolean made(Service service, Progress.Rolling rolling, Task task) {
-        return task.born().compareTo(rolling.born()) >= 0
+        return task.creationOrder().compareTo(rolling.startPosition()) >= 0
                 && task.version().equals(service.version())
                 && task.alive()
-                && task.staying();
+                && task.occupiesSlot();
     }
 
     /** A slot that already failed is not monitored again, nor is a periodic task whose run succeeded. */
     private static boolean watched(World world, Rollout policy, Task task) {
         return task.attempts().early() > 0
-                || task.rests(world.now)
+                || task.awaitsNextRun(world.now)
                 || task.status()
                         .runningSince()
                         .map(since -> !world.now.isBefore(since.plus(policy.monitor())))

@@ -40,7 +40,7 @@ final class NodeCapacityRespected implements Invariant {
         for (var other : tasks) {
             if (other.service().equals(task.service())
                     && other.slot().equals(task.slot())
-                    && other.born().compareTo(task.born()) < 0) {
+                    && other.creationOrder().compareTo(task.creationOrder()) < 0) {
                 return true;
             }
         }
@@ -63,7 +63,7 @@ final class NodeCapacityRespected implements Invariant {
                         node,
                         tasks);
             }
-            if (task.staying()) {
+            if (task.occupiesSlot()) {
                 int count = counts.merge(task.service(), 1, Integer::sum);
                 int most = spec.placement().maxReplicasPerNode();
                 Violation.unless(most == 0 || count <= most, "more than %s on %s: %s", most, node, tasks);

@@ -38,7 +38,7 @@ final class ObjectsConsistent implements Invariant {
                 hasAll(state, state.spec(service));
             }
             for (var task : state.tasks().of(service.id())) {
-                if (task.alive() && task.staying()) {
+                if (task.alive() && task.occupiesSlot()) {
                     hasAll(state, state.spec(task.spec()));
                 }
             }

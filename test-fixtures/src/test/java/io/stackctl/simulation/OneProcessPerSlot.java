@@ -30,7 +30,7 @@ final class OneProcessPerSlot implements Invariant {
                 .tasks()
                 .get(other)
                 .filter(it -> it.service().equals(task.service()) && it.slot().equals(task.slot()))
-                .filter(it -> it.born().compareTo(task.born()) < 0)
+                .filter(it -> it.creationOrder().compareTo(task.creationOrder()) < 0)
                 .isPresent();
     }
 

@@ -16,7 +16,7 @@ final class OneTaskPerSlot implements Invariant {
         world.state.tasks().byService().forEach((service, tasks) -> {
             var slots = new TreeMap<Slot, List<Task>>();
             for (var task : tasks) {
-                if (task.staying() && task.alive()) {
+                if (task.occupiesSlot() && task.alive()) {
                     slots.computeIfAbsent(task.slot(), _ -> new ArrayList<>()).add(task);
                 }
             }
@@ -27,7 +27,7 @@ final class OneTaskPerSlot implements Invariant {
     private static void check(ServiceId service, List<Task> staying) {
         Violation.unless(staying.size() <= 2, "%s: three tasks for one slot: %s", service, staying);
         if (staying.size() == 2) {
-            staying.sort(Comparator.comparing(Task::born));
+            staying.sort(Comparator.comparing(Task::creationOrder));
             var newer = staying.getLast();
             boolean mayBoth = newer.after().isEmpty() || newer.desired() == Desired.READY;
             Violation.unless(mayBoth, "%s: both wanted in one slot: %s", service, staying);

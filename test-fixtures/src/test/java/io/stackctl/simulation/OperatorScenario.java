@@ -172,8 +172,8 @@ final class OperatorScenario {
                         .values()
                         .anyMatch(service -> service.removing() || service.progress() instanceof Progress.Rolling)
                 || world.tasks().stream()
-                        .anyMatch(task -> task.going()
-                                || (!task.wanted() && task.alive())
+                        .anyMatch(task -> task.isTerminating()
+                                || (!task.shouldRun() && task.alive())
                                 || (task.status().at().isAfter(since)
                                         && world.state
                                                 .spec(task.spec())

@@ -108,7 +108,7 @@ class OutOfSyncNodeTest {
         assertThat(progress()).isEqualTo(Progress.SETTLED);
         assertThat(serving()).containsExactly(world.agents.lastKey());
         assertThat(world.tasks())
-                .filteredOn(Task::staying)
+                .filteredOn(Task::occupiesSlot)
                 .extracting(task -> world.state.spec(task.spec()).container().image())
                 .containsOnly("good:2");
     }

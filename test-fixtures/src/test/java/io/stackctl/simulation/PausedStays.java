@@ -35,7 +35,9 @@ final class PausedStays implements Invariant {
             for (var key : pause.serving()) {
                 var task = world.state.tasks().get(key);
                 Violation.unless(
-                        task.isPresent() && !task.get().going() && task.get().serving() instanceof Serving.In,
+                        task.isPresent()
+                                && !task.get().isTerminating()
+                                && task.get().serving() instanceof Serving.In,
                         "%s is paused, but replaces a task: %s",
                         service.name(),
                         task);
@@ -55,7 +57,7 @@ final class PausedStays implements Invariant {
     private static SortedSet<TaskKey> serving(World world, Service service) {
         var serving = new TreeSet<TaskKey>();
         for (var task : world.state.tasks().of(service.id())) {
-            if (task.alive() && !task.going() && task.serving() instanceof Serving.In && works(world, task)) {
+            if (task.alive() && !task.isTerminating() && task.serving() instanceof Serving.In && works(world, task)) {
                 serving.add(task.key());
             }
         }

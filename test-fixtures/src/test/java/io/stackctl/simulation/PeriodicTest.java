@@ -49,7 +49,7 @@ class PeriodicTest {
         deployed(spec("good:1", Rollout.Order.START_FIRST));
         deployed(spec("batch:2", Rollout.Order.START_FIRST));
         assertThat(verdict(false)).isInstanceOf(Verdict.Converged.class);
-        assertThat(staying()).hasSize(REPLICAS).allMatch(task -> task.rests(world.now));
+        assertThat(staying()).hasSize(REPLICAS).allMatch(task -> task.awaitsNextRun(world.now));
     }
 
     @Test
@@ -114,6 +114,6 @@ class PeriodicTest {
     }
 
     private List<Task> staying() {
-        return world.tasks().stream().filter(Task::staying).toList();
+        return world.tasks().stream().filter(Task::occupiesSlot).toList();
     }
 }

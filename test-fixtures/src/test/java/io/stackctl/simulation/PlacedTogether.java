@@ -104,12 +104,12 @@ final class PlacedTogether implements Invariant {
                         .tasks()
                         .of(service.id())
                         .values()
-                        .noneMatch(task -> task.staying()
+                        .noneMatch(task -> task.occupiesSlot()
                                 && task.alive()
-                                && task.obstacle().isPresent());
+                                && task.blockedMessage().isPresent());
     }
 
     private static boolean started(Task task) {
-        return task.alive() && task.wanted() && task.desired() != Desired.READY;
+        return task.alive() && task.shouldRun() && task.desired() != Desired.READY;
     }
 }

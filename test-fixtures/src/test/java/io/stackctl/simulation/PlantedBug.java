@@ -45,7 +45,7 @@ enum PlantedBug {
             return AlteredRecords.with(
                     task,
                     task.version(),
-                    task.born(),
+                    task.creationOrder(),
                     task.notBefore(),
                     task.attempts().early(0));
         }
@@ -68,12 +68,12 @@ enum PlantedBug {
         Task seen(ClusterState state, Task task) {
             boolean waits = task.desired() == Desired.READY
                     && task.after().isEmpty()
-                    && AlteredRecords.others(state, task).stream().anyMatch(Task::staying);
+                    && AlteredRecords.others(state, task).stream().anyMatch(Task::occupiesSlot);
             return waits
                     ? AlteredRecords.with(
                             task,
                             task.version(),
-                            task.born(),
+                            task.creationOrder(),
                             task.notBefore().plus(Duration.ofDays(99)),
                             task.attempts())
                     : task;
@@ -87,9 +87,11 @@ enum PlantedBug {
             boolean kept = service.isPresent()
                     && service.get().progress() instanceof Progress.Rolling rolling
                     && rolling.direction() == Progress.Direction.BACK
-                    && task.born().compareTo(rolling.born()) < 0
+                    && task.creationOrder().compareTo(rolling.startPosition()) < 0
                     && task.version().equals(service.get().version());
-            return kept ? AlteredRecords.with(task, WRONG, task.born(), task.notBefore(), task.attempts()) : task;
+            return kept
+                    ? AlteredRecords.with(task, WRONG, task.creationOrder(), task.notBefore(), task.attempts())
+                    : task;
         }
     },
     /** A task that fails in a rollout is replaced twice. */
@@ -123,7 +125,7 @@ enum PlantedBug {
                     .keys()
                     .forEach(id -> observations.put(
                             id, new Observed.NodeSight(true, new Revision(Long.MAX_VALUE), observed.now())));
-            return new Observed(observed.now(), observed.since(), observations, observed.timetable())
+            return new Observed(observed.now(), observed.since(), observations, observed.cronEvaluator())
                     .withWallOffset(observed.wallOffset());
         }
     },
@@ -131,7 +133,7 @@ enum PlantedBug {
     RESTARTS_WITHOUT_A_CAP {
         @Override
         Task seen(ClusterState state, Task task) {
-            return AlteredRecords.with(task, task.version(), task.born(), task.notBefore(), Attempts.NONE);
+            return AlteredRecords.with(task, task.version(), task.creationOrder(), task.notBefore(), Attempts.NONE);
         }
     },
     /** One slot more than the parallelism. */
@@ -161,7 +163,7 @@ enum PlantedBug {
     LEASE_COUNTED_FROM_BEFORE_THE_ELECTION {
         @Override
         Observed seen(ClusterState state, Observed observed) {
-            return new Observed(observed.now(), Instant.EPOCH, observed.nodes(), observed.timetable())
+            return new Observed(observed.now(), Instant.EPOCH, observed.nodes(), observed.cronEvaluator())
                     .withWallOffset(observed.wallOffset());
         }
     },
@@ -396,12 +398,12 @@ enum PlantedBug {
         if (real.isPresent()) {
             var was = real.get();
             return new Change.PutTask(
-                    AlteredRecords.with(task, was.version(), was.born(), was.notBefore(), was.attempts()));
+                    AlteredRecords.with(task, was.version(), was.creationOrder(), was.notBefore(), was.attempts()));
         }
         if (task.version().equals(WRONG)) {
             var version = state.services().get(task.service()).orElseThrow().version();
             return new Change.PutTask(
-                    AlteredRecords.with(task, version, task.born(), task.notBefore(), task.attempts()));
+                    AlteredRecords.with(task, version, task.creationOrder(), task.notBefore(), task.attempts()));
         }
         return change;
     }

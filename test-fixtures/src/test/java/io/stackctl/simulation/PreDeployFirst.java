@@ -15,12 +15,12 @@ final class PreDeployFirst implements Invariant {
     @Override
     public void committed(World world, List<Change> changes) {
         for (var stack : before.stacks()) {
-            var waited = stack.current().filter(StackRevision::waits);
+            var waited = stack.current().filter(StackRevision::awaitsPreDeploy);
             var now = world.state.stacks().get(stack.id()).flatMap(Stack::current);
             boolean released = waited.isPresent()
                     && now.filter(revision -> revision.number() == waited.get().number()
                                     && revision.result() == StackRevision.Result.ROLLING
-                                    && !revision.waits())
+                                    && !revision.awaitsPreDeploy())
                             .isPresent();
             if (released) {
                 world.coverage.hit(Fault.PRE_DEPLOY_DONE);

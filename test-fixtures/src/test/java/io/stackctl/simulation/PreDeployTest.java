@@ -55,7 +55,7 @@ class PreDeployTest {
         var before = tasks("demo_web");
         requests.release(List.of(web("batch:2", 4), mail("good:2")));
         world.after(Duration.ofMillis(100), () -> {});
-        while (!current().waits()) {
+        while (!current().awaitsPreDeploy()) {
             run(Duration.ofMillis(100));
         }
         var migration = service("demo_web-pre-deploy");
@@ -107,7 +107,7 @@ class PreDeployTest {
     void aDeployIsGivenUpWhileItRuns() {
         requests.release(List.of(web("hanging:2", 2), mail("good:2")));
         run(Duration.ofSeconds(20));
-        assertThat(current().waits()).isTrue();
+        assertThat(current().awaitsPreDeploy()).isTrue();
         var context = new PlanContext(world.now, world.leader::newId, "user", "", Optional.empty());
         var back = StackRollback.plan(world.state, Requests.STACK_NAME, Optional.empty(), context);
         world.leader.request(((Planned.Accepted) back).plan().changes().toArray(Change[]::new));

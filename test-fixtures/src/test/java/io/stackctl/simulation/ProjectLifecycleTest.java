@@ -133,7 +133,7 @@ class ProjectLifecycleTest {
 
         assertThat(steps.outcome()).isInstanceOf(rollsBack ? Verdict.RolledBack.class : Verdict.Failed.class);
         assertThat(tasks("web")).isEqualTo(old);
-        assertThat(StackPhase.whyBack(stack())
+        assertThat(StackPhase.rollbackReason(stack())
                         .filter(why -> why.contains("service migrate"))
                         .isPresent())
                 .isEqualTo(rollsBack);
@@ -309,7 +309,7 @@ class ProjectLifecycleTest {
 
     private List<Task> live(String service) {
         return tasks(service).stream()
-                .filter(task -> task.alive() && task.staying())
+                .filter(task -> task.alive() && task.occupiesSlot())
                 .toList();
     }
 
@@ -318,7 +318,7 @@ class ProjectLifecycleTest {
                 .tasks()
                 .of(world.service("a_" + service).orElseThrow().id())
                 .values()
-                .sorted(Comparator.comparing(Task::born))
+                .sorted(Comparator.comparing(Task::creationOrder))
                 .toList();
     }
 }

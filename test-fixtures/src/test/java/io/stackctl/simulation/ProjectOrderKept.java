@@ -52,16 +52,16 @@ final class ProjectOrderKept implements Invariant {
                 && before.tasks()
                         .of(task.service())
                         .values()
-                        .filter(other ->
-                                other.slot().equals(task.slot()) && other.born().compareTo(task.born()) < 0)
+                        .filter(other -> other.slot().equals(task.slot())
+                                && other.creationOrder().compareTo(task.creationOrder()) < 0)
                         .noneMatch(other -> state.spec(task.spec()).keepsTasksOf(before.spec(other.spec())));
     }
 
     private void check(World world, Service service) {
         var spec = world.state.spec(service);
         var release = Release.of(world.state, service)
-                .filter(open -> open.drives(service)
-                        && !open.revision().waits()
+                .filter(open -> open.controlsRolloutOf(service)
+                        && !open.revision().awaitsPreDeploy()
                         && open.revision().restores().isEmpty()
                         && deploys.containsKey(open.stack().name()));
         if (!ProjectLifecycle.applies(spec)

@@ -28,7 +28,7 @@ final class ReachableBeforeStart implements Invariant {
                 Violation.unless(
                         gateways.size() == 1
                                 || World.down(state, node)
-                                || state.nodes().get(node).orElseThrow().behind()
+                                || state.nodes().get(node).orElseThrow().isOutOfSync()
                                 || knows(world, node, is),
                         "%s starts a task before %s knows its location: %s",
                         who,

@@ -16,7 +16,7 @@ final class RebalanceRespectsParallelism implements Invariant {
         var moving = new TreeSet<>(changes.stream()
                 .filter(Change.PutTask.class::isInstance)
                 .map(change -> ((Change.PutTask) change).task())
-                .filter(task -> task.staying() && task.node().isEmpty())
+                .filter(task -> task.occupiesSlot() && task.node().isEmpty())
                 .map(Task::service)
                 .toList());
         for (var id : moving) {
@@ -29,7 +29,7 @@ final class RebalanceRespectsParallelism implements Invariant {
         var staying = new TreeMap<Slot, Integer>();
         var leaving = new TreeSet<Slot>();
         for (var task : world.state.tasks().of(service.id())) {
-            if (task.staying() && task.alive()) {
+            if (task.occupiesSlot() && task.alive()) {
                 staying.merge(task.slot(), 1, Integer::sum);
                 if (task.moving()
                         && task.serving() instanceof Serving.In

@@ -78,7 +78,7 @@ class RebalanceTest {
 
     private long tasksOf(NodeId node) {
         return world.tasks().stream()
-                .filter(task -> task.staying() && task.node().equals(Optional.of(node)))
+                .filter(task -> task.occupiesSlot() && task.node().equals(Optional.of(node)))
                 .count();
     }
 }

@@ -131,7 +131,7 @@ final class Requests {
         var progress = switch (service.progress()) {
             case Progress.Settled settled when !replaces -> settled;
             case Progress.Rolling rolling when !replaces -> rolling.goingOn(slots(spec));
-            case Progress.Paused paused when !replaces && paused.asked() -> paused;
+            case Progress.Paused paused when !replaces && paused.userRequested() -> paused;
             case Progress _ -> rolling(spec);
         };
         world.leader.request(
@@ -301,9 +301,9 @@ final class Requests {
         world.coverage.hit(Fault.SERVICE_REMOVED);
         var requested = world.leader.withPendingRequests();
         if (Release.of(requested, service)
-                .filter(release -> release.revision().waits())
+                .filter(release -> release.revision().awaitsPreDeploy())
                 .isEmpty()) {
-            world.leader.request(new Change.PutService(service.onTheWayOut(world.now)));
+            world.leader.request(new Change.PutService(service.markedForRemoval(world.now)));
             return;
         }
         // The removal may cancel the revision that waits.

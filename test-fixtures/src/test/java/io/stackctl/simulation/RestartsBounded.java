@@ -65,7 +65,7 @@ final class RestartsBounded implements Invariant {
                 .of(next.service())
                 .values()
                 .filter(task -> task.slot().equals(next.slot())
-                        && task.staying()
+                        && task.occupiesSlot()
                         && !task.id().equals(next.id()))
                 .findFirst()
                 .orElseThrow();
@@ -94,6 +94,6 @@ final class RestartsBounded implements Invariant {
                         // If two tasks ended at the same instant, a removed or outdated task is not the one restarted.
                         .thenComparing(task -> task.desired() != Desired.REMOVE)
                         .thenComparing(task -> task.spec().equals(next.spec()))
-                        .thenComparing(Task::born));
+                        .thenComparing(Task::creationOrder));
     }
 }

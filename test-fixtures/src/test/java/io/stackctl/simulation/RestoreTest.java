@@ -281,7 +281,7 @@ class RestoreTest {
 
     private static List<String> running(World cluster) {
         return cluster.tasks().stream()
-                .filter(task -> task.staying() && task.phase() == Phase.RUNNING)
+                .filter(task -> task.occupiesSlot() && task.phase() == Phase.RUNNING)
                 .map(task -> cluster.state.spec(task.spec()).name() + "."
                         + task.slot().suffix() + " " + task.node().orElseThrow())
                 .sorted()

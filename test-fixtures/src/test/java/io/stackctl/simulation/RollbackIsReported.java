@@ -14,7 +14,7 @@ final class RollbackIsReported implements Invariant {
     @Override
     public void afterCommit(World world) {
         for (var stack : world.state.stacks()) {
-            if (!stack.removing() && StackPhase.whyBack(stack).isPresent()) {
+            if (!stack.removing() && StackPhase.rollbackReason(stack).isPresent()) {
                 check(world, stack);
             }
         }

@@ -18,13 +18,13 @@ final class RollbackKeepsCurrentTasks implements Invariant {
         }
         for (var task : world.tasks()) {
             Violation.unless(
-                    !task.going() || !right.contains(task.key()) || !isRight(world, task),
+                    !task.isTerminating() || !right.contains(task.key()) || !isRight(world, task),
                     "a task with the target version is being replaced: %s",
                     task);
         }
         right.clear();
         for (var task : world.tasks()) {
-            if (task.serving() instanceof Serving.In && task.staying() && isRight(world, task)) {
+            if (task.serving() instanceof Serving.In && task.occupiesSlot() && isRight(world, task)) {
                 right.add(task.key());
             }
         }

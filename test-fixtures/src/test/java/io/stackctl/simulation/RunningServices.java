@@ -40,7 +40,7 @@ record RunningServices(World world, String stack) {
         var spec = world.state.spec(service);
         if (spec.mode() instanceof Mode.Replicated) {
             for (var task : world.state.tasks().of(service.id())) {
-                boolean fills = task.staying() && task.alive();
+                boolean fills = task.occupiesSlot() && task.alive();
                 Violation.unless(
                         !fills || spec.keepsTasksOf(world.state.spec(task.spec())),
                         "exit code 0, but %s has a task of another version",
@@ -60,7 +60,7 @@ record RunningServices(World world, String stack) {
                     !place.endedBy(deploy.minusMillis(1)), "exit code 0, but %s did not start again", service.name());
             Violation.unless(
                     !ProjectLifecycle.isOneShot(spec)
-                            || place.staying().stream().noneMatch(Task::alive),
+                            || place.occupants().stream().noneMatch(Task::alive),
                     "exit code 0, but %s has not completed",
                     service.name());
         }

@@ -367,7 +367,7 @@ final class StackModel implements Invariant {
             boolean stuck = world.service(name)
                     .filter(service -> !service.stopped()
                             && service.progress() instanceof Progress.Paused paused
-                            && !paused.asked())
+                            && !paused.userRequested())
                     .isPresent();
             boolean isNew = good.containsKey(name) && !good.get(name).image.equals(wanted.image);
             Violation.unless(

@@ -128,7 +128,7 @@ class StopTest {
 
     private List<Task> serving() {
         return tasks().stream()
-                .filter(task -> task.staying() && task.serving() instanceof Serving.In)
+                .filter(task -> task.occupiesSlot() && task.serving() instanceof Serving.In)
                 .toList();
     }
 }

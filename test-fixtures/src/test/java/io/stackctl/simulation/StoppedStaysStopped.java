@@ -29,7 +29,7 @@ final class StoppedStaysStopped implements Invariant {
     }
 
     private static boolean runs(Task task) {
-        return task.staying() && (task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE);
+        return task.occupiesSlot() && (task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE);
     }
 
     private static boolean stopped(ClusterState state, Task task) {
@@ -40,7 +40,7 @@ final class StoppedStaysStopped implements Invariant {
     public void atTheEnd(World world) {
         for (var task : world.tasks()) {
             Violation.unless(
-                    !stopped(world.state, task) || !task.staying() || !task.alive(),
+                    !stopped(world.state, task) || !task.occupiesSlot() || !task.alive(),
                     "a task of a stopped service never stops: %s",
                     task);
         }

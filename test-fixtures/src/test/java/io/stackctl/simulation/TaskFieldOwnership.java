@@ -73,7 +73,7 @@ final class TaskFieldOwnership implements Invariant {
 
     @Override
     public void removed(World world, String who, Task task) {
-        allowed(who.equals("Reaper") && !task.wanted(), who, "removed", task);
+        allowed(who.equals("Reaper") && !task.shouldRun(), who, "removed", task);
         allowed(!task.alive() || task.node().isEmpty(), who, "removed the live task", task);
     }
 

@@ -20,7 +20,7 @@ final class TaskStateMonotonic implements Invariant {
                 was.alive() || was.phase() == is.phase(), "%s: an ended task changed phase: %s -> %s", who, was, is);
         Violation.unless(
                 was.slot().equals(is.slot())
-                        && was.born().equals(is.born())
+                        && was.creationOrder().equals(is.creationOrder())
                         && was.version().equals(is.version()),
                 "%s: slot, birth or version changed: %s -> %s",
                 who,

@@ -26,7 +26,7 @@ final class UpdateRespectsParallelism implements Invariant {
             }
             var slots = new TreeMap<Slot, Integer>();
             for (var task : world.state.tasks().of(service.id())) {
-                if (task.staying() && task.alive()) {
+                if (task.occupiesSlot() && task.alive()) {
                     slots.merge(task.slot(), 1, Integer::sum);
                 }
             }

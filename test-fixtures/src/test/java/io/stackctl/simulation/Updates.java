@@ -50,7 +50,7 @@ final class Updates {
             if (!service.removing()
                     && service.progress() instanceof Progress.Rolling rolling
                     && rolling.direction() == Progress.Direction.BACK
-                    && met.add(rolling.born())
+                    && met.add(rolling.startPosition())
                     && world.chance(0.9)) {
                 if (world.chance(0.4)) {
                     world.leader.change();

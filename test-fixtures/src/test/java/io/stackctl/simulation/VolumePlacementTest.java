@@ -545,7 +545,7 @@ class VolumePlacementTest {
                 .tasks()
                 .of(steps.world.service("a_" + service).orElseThrow().id())
                 .values()
-                .filter(task -> task.staying() || task.phase() == Phase.COMPLETE)
+                .filter(task -> task.occupiesSlot() || task.phase() == Phase.COMPLETE)
                 .sorted(Comparator.comparing(Task::slot))
                 .flatMap(task -> task.node().stream())
                 .map(NodeId::value)

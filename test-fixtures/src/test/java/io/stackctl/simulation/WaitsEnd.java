@@ -37,7 +37,7 @@ final class WaitsEnd implements Invariant {
         if (Verdict.of(status, expected) instanceof Verdict.InProgress) {
             boolean forSomething = status.services().stream()
                     .flatMap(service -> service.tasks().stream())
-                    .anyMatch(task -> comesUp(task) && !task.rests(status.at()));
+                    .anyMatch(task -> comesUp(task) && !task.awaitsNextRun(status.at()));
             Violation.unless(
                     forSomething || heldByHand(status),
                     "the wait for %s continues with nothing to wait for: %s",
@@ -49,10 +49,11 @@ final class WaitsEnd implements Invariant {
     /** Returns whether an update is waiting for the user to resume or promote it. */
     private static boolean heldByHand(StackStatus status) {
         return status.services().stream()
-                .anyMatch(service -> service.service().progress() instanceof Progress.Paused paused && paused.asked());
+                .anyMatch(service ->
+                        service.service().progress() instanceof Progress.Paused paused && paused.userRequested());
     }
 
     private static boolean comesUp(Task task) {
-        return task.staying() && task.alive() && !(task.serving() instanceof Serving.In);
+        return task.occupiesSlot() && task.alive() && !(task.serving() instanceof Serving.In);
     }
 }

@@ -12,7 +12,7 @@ final class WaitsHaveReasons implements Invariant {
     public void afterCommit(World world) {
         for (var task : world.tasks()) {
             if (task.phase().compareTo(Phase.RUNNING) < 0
-                    && task.staying()
+                    && task.occupiesSlot()
                     && task.node().isPresent()
                     && task.waiting().isEmpty()
                     && task.status().error().isEmpty()

@@ -83,11 +83,10 @@ final class FirewallRuleBuilder {
                         ports,
                         Immutable.sorted(nodeState.tasks().values().stream()
                                 .flatMap(task -> task.addresses().stream())
-                                .flatMap(
-                                        assigned -> addresses
-                                                .subnet(assigned.network())
-                                                .map(subnet -> subnet.beside(assigned.address()))
-                                                .stream())
+                                .flatMap(assigned -> addresses
+                                        .subnet(assigned.network())
+                                        .map(subnet -> subnet.deriveFrom(assigned.address()))
+                                        .stream())
                                 .toList()),
                         Immutable.sorted(bound.stream()
                                 .map(port -> port.protocol() + " . " + port.port())
@@ -104,9 +103,9 @@ final class FirewallRuleBuilder {
                 .services()
                 .getOrDefault(network, Table.empty())
                 .forEach((service, tasks) -> services.put(
-                        subnet.beside(service),
+                        subnet.deriveFrom(service),
                         addresses.tasksWithIpv6(network, tasks).stream()
-                                .map(subnet::beside)
+                                .map(subnet::deriveFrom)
                                 .toList()));
         return services;
     }

@@ -49,7 +49,7 @@ final class Ipv6Addresses {
     Optional<Ipv6Address> addressOf(NetworkId network, Ipv4Address address) {
         return subnet(network)
                 .filter(_ -> !mayBeStandalone(network, address) && isReachable(network, address))
-                .map(subnet -> subnet.beside(address));
+                .map(subnet -> subnet.deriveFrom(address));
     }
 
     /**

@@ -37,7 +37,7 @@ final class RemovedAddresses {
                 after,
                 (network, address) -> Optional.ofNullable(before.networks().get(network))
                         .flatMap(NetworkAssignment::ipv6)
-                        .ifPresent(subnet -> removed.add(subnet.beside(address))));
+                        .ifPresent(subnet -> removed.add(subnet.deriveFrom(address))));
         return Immutable.sorted(removed);
     }
 
@@ -84,7 +84,7 @@ final class RemovedAddresses {
                                 .forEach((address, node) -> {
                                     if (hosts.stream()
                                             .anyMatch(nodeAddress -> node.equals(nodeAddresses.get(nodeAddress)))) {
-                                        removed.add(subnet.beside(address));
+                                        removed.add(subnet.deriveFrom(address));
                                     }
                                 })));
         return Immutable.sorted(removed);

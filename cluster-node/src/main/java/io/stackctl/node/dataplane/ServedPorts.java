@@ -63,7 +63,8 @@ final class ServedPorts {
     }
 
     private static Optional<Duration> holdTime(io.stackctl.view.Frontend frontend) {
-        return frontend.park().map(time -> time.compareTo(PortSpec.LONGEST_PARK) > 0 ? PortSpec.LONGEST_PARK : time);
+        return frontend.parkTimeout()
+                .map(time -> time.compareTo(PortSpec.MAX_PARK_TIMEOUT) > 0 ? PortSpec.MAX_PARK_TIMEOUT : time);
     }
 
     /**
@@ -151,7 +152,7 @@ final class ServedPorts {
     }
 
     private static List<Target> vipsThatHoldConnections(io.stackctl.view.Frontend frontend) {
-        return frontend.alsoHeld().stream()
+        return frontend.parkedServicePort().stream()
                 .flatMap(port -> port.addresses().stream().map(address -> new Target(address, port.number())))
                 .toList();
     }

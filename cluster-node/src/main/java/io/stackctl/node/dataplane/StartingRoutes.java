@@ -55,11 +55,12 @@ final class StartingRoutes {
         for (var vip : ipv4.keys().toList()) {
             var route = ipv4.get(vip).orElseThrow();
             var tasks = addresses.tasksWithIpv6(network, route.tasks()).stream()
-                    .map(subnet.get()::beside)
+                    .map(subnet.get()::deriveFrom)
                     .toList();
             if (!tasks.isEmpty()) {
-                var clients = route.clients().stream().map(subnet.get()::beside).toList();
-                routes = routes.with(subnet.get().beside(vip), new StartingTasks<>(clients, tasks));
+                var clients =
+                        route.clients().stream().map(subnet.get()::deriveFrom).toList();
+                routes = routes.with(subnet.get().deriveFrom(vip), new StartingTasks<>(clients, tasks));
             }
         }
         return routes;

@@ -108,7 +108,7 @@ final class ClusterMetrics {
         var tasks = new HashMap<Labels, Long>();
         state.tasks()
                 .values()
-                .filter(Task::staying)
+                .filter(Task::occupiesSlot)
                 .forEach(task -> tasks.merge(Labels.of("state", lowerCase(task.phase())), 1L, Long::sum));
         return tasks;
     }

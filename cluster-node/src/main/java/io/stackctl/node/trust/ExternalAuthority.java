@@ -64,7 +64,7 @@ public final class ExternalAuthority implements Issuer {
             var crossSigned = trust.rotation().map(Trust.Rotation::crossSigned).orElse("");
             return urls.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new ExternalAuthority(urls, root, crossSigned, credentials, trust.believed()));
+                    : Optional.of(new ExternalAuthority(urls, root, crossSigned, credentials, trust.trustedRoots()));
         } catch (TrustException e) {
             throw new IllegalStateException(
                     "the cluster's root certificate is invalid, although it was validated before it was stored", e);

@@ -43,7 +43,7 @@ public record Readmission(String chain, Bytes proof) {
         var certificates = Pem.certificates(chain);
         var leaf = certificates.getFirst();
         var subject = Subject.of(leaf);
-        if (!subject.cluster().equals(cluster) || !chainedTo(trust.believed(), certificates)) {
+        if (!subject.cluster().equals(cluster) || !chainedTo(trust.trustedRoots(), certificates)) {
             throw new TrustException("the expired certificate was not issued by this swarm");
         }
         if (!isSigned(leaf.getPublicKey(), signingRequest)) {

@@ -191,7 +191,7 @@ public final class ProcessCluster implements AutoCloseable {
                 () -> store.state()
                         .nodes()
                         .values()
-                        .anyMatch(node -> node.description().formats() == formats
+                        .anyMatch(node -> node.description().maxLogFormat() == formats
                                 && node.status().state() == Node.State.READY));
     }
 }

@@ -139,7 +139,7 @@ final class StackControlTest {
             return phase(state) == StackPhase.ROLLED_BACK;
         });
         world.until("one service", state -> state.services().size() == 1);
-        assertThat(StackPhase.whyBack(stack()).orElseThrow())
+        assertThat(StackPhase.rollbackReason(stack()).orElseThrow())
                 .startsWith("revision 2 failed: service worker: update rolled back due to failure")
                 .endsWith("; rolled back to revision 1");
     }
@@ -154,7 +154,7 @@ final class StackControlTest {
                 "another",
                 state -> phase(state) == StackPhase.ROLLED_BACK
                         && stack(state).current().orElseThrow().number() == 5);
-        assertThat(StackPhase.whyBack(stack()).orElseThrow()).startsWith("revision 4 failed: service worker: ");
+        assertThat(StackPhase.rollbackReason(stack()).orElseThrow()).startsWith("revision 4 failed: service worker: ");
     }
 
     @Test

@@ -138,9 +138,9 @@ class ServedPortsTest {
                 port.backends(),
                 port.leaving(),
                 port.transit(),
-                port.park(),
+                port.parkTimeout(),
                 true,
-                port.alsoHeld());
+                port.parkedServicePort());
         var reported = nodeState.with(nodeState.zones(), List.of(telling));
         assertThat(rules(reported, true, true).destinations()).isEmpty();
         assertThat(rules(reported, true, true).transitTargets())
@@ -156,7 +156,7 @@ class ServedPortsTest {
         var silent = nodeState().with(web).publishing(web, 80).build();
         assertThat(held(silent, Optional.empty())).isEmpty();
         assertThat(held(silent, Optional.of(Duration.ofSeconds(30)))).contains(Duration.ofSeconds(30));
-        assertThat(held(silent, Optional.of(Duration.ofDays(1)))).contains(PortSpec.LONGEST_PARK);
+        assertThat(held(silent, Optional.of(Duration.ofDays(1)))).contains(PortSpec.MAX_PARK_TIMEOUT);
     }
 
     private static Optional<Duration> held(NodePicture nodeState, Optional<Duration> park) {
@@ -172,7 +172,7 @@ class ServedPortsTest {
                 port.transit(),
                 park,
                 false,
-                port.alsoHeld());
+                port.parkedServicePort());
         return new ServedPorts(nodeState.with(nodeState.zones(), List.of(reported)))
                 .frontends()
                 .getFirst()

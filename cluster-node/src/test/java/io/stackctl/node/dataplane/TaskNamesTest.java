@@ -103,7 +103,7 @@ class TaskNamesTest {
         var next = network.start(service, 1, 1);
         assertThat(network.resolve(client, "primary")).contains(List.of(address(old)));
 
-        network.put(old.serving(Serving.OUT).wanting(Desired.SHUTDOWN));
+        network.put(old.serving(Serving.OUT).withDesiredState(Desired.SHUTDOWN));
 
         assertThat(network.resolve(client, "primary")).contains(List.of(address(next)));
         assertThat(network.resolve(client, "shop_db.1.task2")).contains(List.of(address(old)));
@@ -142,7 +142,7 @@ class TaskNamesTest {
                 network.start(network.create(spec("blog_db", "")), 1, 0).addressed(client.addresses()));
         var requesting = Inet.of(address(next));
 
-        network.put(ended.wanting(Desired.SHUTDOWN));
+        network.put(ended.withDesiredState(Desired.SHUTDOWN));
         assertThat(network.names().client(requesting).flatMap(DnsTable.Client::task))
                 .contains(next.key());
 

@@ -36,7 +36,7 @@ class TransactionDryRunTest {
                 task.desired(),
                 task.status().withAnonymousVolumes(Immutable.emptyMap()),
                 Serving.PENDING,
-                task.born(),
+                task.creationOrder(),
                 task.createdAt(),
                 task.after(),
                 task.notBefore(),

@@ -6,7 +6,7 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
-import io.stackctl.node.Await;
+import io.stackctl.fixtures.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -14,7 +14,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
-import io.stackctl.node.Await;
+import io.stackctl.fixtures.Await;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;

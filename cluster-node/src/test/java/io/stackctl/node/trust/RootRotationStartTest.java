@@ -33,7 +33,7 @@ class RootRotationStartTest {
         assertThat(begun.root()).isEqualTo(old.root());
         assertThat(rotation.root()).isNotEqualTo(old.root());
         assertThat(rotation.renewed()).isEmpty();
-        assertThat(begun.believed()).isEqualTo(old.root() + rotation.root());
+        assertThat(begun.trustedRoots()).isEqualTo(old.root() + rotation.root());
         var crossSigned = Pem.certificates(rotation.crossSigned()).getFirst();
         crossSigned.verify(old.certificate().getPublicKey());
         assertThat(crossSigned.getPublicKey())

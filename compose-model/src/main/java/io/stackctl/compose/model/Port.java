@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * One published port.
  *
- * @param park how long connections are held while no task is serving
+ * @param parkTimeout how long connections are held while no task is serving
  * @param proxyProtocol the PROXY protocol version used to pass the client address to tasks
  */
 public record Port(
@@ -17,7 +17,7 @@ public record Port(
         Optional<Located<String>> protocol,
         Optional<Located<String>> mode,
         Optional<String> hostAddress,
-        Optional<Located<Duration>> park,
+        Optional<Located<Duration>> parkTimeout,
         Optional<Located<String>> proxyProtocol) {
     public Port(
             Span span,
@@ -27,5 +27,11 @@ public record Port(
             Optional<Located<String>> mode,
             Optional<String> hostAddress) {
         this(span, target, published, protocol, mode, hostAddress, Optional.empty(), Optional.empty());
+    }
+
+    /** @deprecated Use {@link #parkTimeout}. */
+    @Deprecated
+    public Optional<Located<Duration>> park() {
+        return parkTimeout;
     }
 }

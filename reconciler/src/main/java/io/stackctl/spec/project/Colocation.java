@@ -94,7 +94,7 @@ public final class Colocation {
     public static Optional<String> hostPath(MountSpec mount) {
         var path = switch (mount) {
             case MountSpec.Bind bind -> bind.source();
-            case MountSpec.Volume volume -> bindMountSource(volume.maker());
+            case MountSpec.Volume volume -> bindMountSource(volume.effectiveDriver());
             case MountSpec.Tmpfs _, MountSpec.NamedPipe _ -> "";
         };
         return Optional.of(path)

@@ -50,7 +50,7 @@ public final class DesiredNodeStateCodec {
 
     /** Encodes the changes since the previously sent state. */
     public static Assignments.Builder toMessage(PictureDelta delta) {
-        return toMessage(delta, Optional.empty(), Comparisons.ANEW);
+        return toMessage(delta, Optional.empty(), Comparisons.UNCACHED);
     }
 
     /**

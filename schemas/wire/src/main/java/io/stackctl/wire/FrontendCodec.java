@@ -93,8 +93,8 @@ final class FrontendCodec {
         frontend.backends().forEach(backend -> message.addBackends(backend(backend)));
         frontend.leaving().forEach(backend -> message.addLeaving(backend(backend)));
         frontend.transit().ifPresent(message::setTransit);
-        frontend.park().ifPresent(time -> message.setPark(Scalars.toMessage(time)));
-        frontend.alsoHeld().ifPresent(held -> {
+        frontend.parkTimeout().ifPresent(time -> message.setPark(Scalars.toMessage(time)));
+        frontend.parkedServicePort().ifPresent(held -> {
             held.addresses().forEach(address -> message.addHeldAddresses(address.bits()));
             message.setHeldPort(held.number());
         });

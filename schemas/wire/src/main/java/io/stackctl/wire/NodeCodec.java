@@ -125,7 +125,7 @@ public final class NodeCodec {
                 .setNanoCpus(description.nanoCpus())
                 .setMemoryBytes(description.memoryBytes())
                 .addAllGeneric(Pairs.toAmounts(description.generic()))
-                .setFormats(description.formats())
+                .setFormats(description.maxLogFormat())
                 .setHeapBytes(description.heapBytes())
                 .setServiceAddresses(description.serviceAddresses())
                 .setSyncError(description.syncError())

@@ -24,7 +24,7 @@ public final class PortCodec {
                 .setProxyProtocol(port.proxyProtocol());
         port.published().ifPresent(message::setPublished);
         port.hostAddress().ifPresent(message::setHostAddress);
-        port.park().ifPresent(time -> message.setPark(Scalars.toMessage(time)));
+        port.parkTimeout().ifPresent(time -> message.setPark(Scalars.toMessage(time)));
         return message.build();
     }
 

@@ -49,7 +49,7 @@ public final class ServiceCodec {
         service.canary().ifPresent(message::setCanary);
         service.due().ifPresent(due -> {
             var stored =
-                    DueMessage.newBuilder().setAt(Scalars.toMessage(due.at())).setTimetable(due.timetable());
+                    DueMessage.newBuilder().setAt(Scalars.toMessage(due.at())).setTimetable(due.cronWithZone());
             due.lastRun().ifPresent(last -> stored.setLastRun(Scalars.toMessage(last)));
             message.setDue(stored);
         });
@@ -104,7 +104,7 @@ public final class ServiceCodec {
                                 .setWhy(paused.why())
                                 .setCause(RolloutCauseCodec.toMessage(paused.cause()))
                                 .setAt(Scalars.toMessage(paused.at()))
-                                .setAsked(paused.asked()))
+                                .setAsked(paused.userRequested()))
                         .build();
             case Progress.RolledBack rolledBack ->
                 message.setRolledBack(RolledBackMessage.newBuilder()
@@ -145,7 +145,7 @@ public final class ServiceCodec {
         var message = RollingMessage.newBuilder()
                 .setDirection(DIRECTION.toMessage(rolling.direction()))
                 .setStartedAt(Scalars.toMessage(rolling.startedAt()))
-                .setBorn(KeyCodec.toMessage(rolling.born()))
+                .setBorn(KeyCodec.toMessage(rolling.startPosition()))
                 .setSlots(rolling.slots());
         rolling.cause().ifPresent(cause -> message.setWhy(cause.text()).setCause(RolloutCauseCodec.toMessage(cause)));
         return message.build();

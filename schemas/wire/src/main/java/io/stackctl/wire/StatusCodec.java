@@ -40,7 +40,7 @@ public final class StatusCodec {
                         .setTarget(port.target())
                         .setPublished(port.published())
                         .setProtocol(PortCodec.PROTOCOL.toMessage(port.protocol()))));
-        return message.setHalted(status.halted())
+        return message.setHalted(status.processExited())
                 .addAllWarnings(status.warnings())
                 .addAllAnonymousVolumes(Pairs.toMessages(status.anonymousVolumes()))
                 .build();

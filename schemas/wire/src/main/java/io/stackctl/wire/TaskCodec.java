@@ -39,7 +39,7 @@ public final class TaskCodec {
                 .setDesired(DESIRED.toMessage(task.desired()))
                 .setStatus(StatusCodec.toMessage(task.status()))
                 .setServing(serving(task.serving()))
-                .setBorn(KeyCodec.toMessage(task.born()))
+                .setBorn(KeyCodec.toMessage(task.creationOrder()))
                 .setCreatedAt(Scalars.toMessage(task.createdAt()))
                 .setNotBefore(Scalars.toMessage(task.notBefore()))
                 .setAttempts(attempts(task.attempts()));

@@ -40,14 +40,14 @@ final class TransitCodec {
 
     private static TransitMessage changes(TransitNodes before, TransitNodes after) {
         var message = TransitMessage.newBuilder();
-        for (var address : after.ways().keySet()) {
+        for (var address : after.hostAddresses().keySet()) {
             var node = node(after, address);
-            if (!before.ways().containsKey(address) || !node.equals(node(before, address))) {
+            if (!before.hostAddresses().containsKey(address) || !node.equals(node(before, address))) {
                 message.addNodes(node);
             }
         }
-        before.ways().keySet().stream()
-                .filter(address -> !after.ways().containsKey(address))
+        before.hostAddresses().keySet().stream()
+                .filter(address -> !after.hostAddresses().containsKey(address))
                 .forEach(address -> message.addRemoved(address.bits()));
         after.down().forEach(node -> message.addDown(node.bits()));
         return message.build();
@@ -56,7 +56,7 @@ final class TransitCodec {
     private static TransitNodeMessage node(TransitNodes nodes, Ipv4Address address) {
         return TransitNodeMessage.newBuilder()
                 .setAddress(address.bits())
-                .setNode(nodes.ways().getOrDefault(address, ""))
+                .setNode(nodes.hostAddresses().getOrDefault(address, ""))
                 .setWireguardKey(nodes.keys().getOrDefault(address, ""))
                 .setIpv6(nodes.ipv6().contains(address))
                 .build();
@@ -68,7 +68,7 @@ final class TransitCodec {
                                 new DecodeException("received changes to the routing mesh before its list of nodes"))
                         .all()
                 : NO_NODES;
-        var nodes = new TreeMap<>(base.ways());
+        var nodes = new TreeMap<>(base.hostAddresses());
         var keys = new TreeMap<>(base.keys());
         var ipv6 = new TreeSet<>(base.ipv6());
         Stream.concat(

@@ -42,7 +42,7 @@ class TransitCodecTest {
 
     @Test
     void onlyChangedNodesAreSent() throws DecodeException {
-        var message = TransitCodec.toMessage(AFTER, Optional.of(BEFORE), Comparisons.ANEW);
+        var message = TransitCodec.toMessage(AFTER, Optional.of(BEFORE), Comparisons.UNCACHED);
 
         assertThat(message.getNodesList())
                 .map(node -> new Ipv4Address(node.getAddress()))
@@ -54,7 +54,7 @@ class TransitCodecTest {
 
     @Test
     void aCompleteListReplacesTheKnownNodesAndSuitsOlderAgents() throws DecodeException {
-        var message = TransitCodec.toMessage(AFTER, Optional.empty(), Comparisons.ANEW);
+        var message = TransitCodec.toMessage(AFTER, Optional.empty(), Comparisons.UNCACHED);
 
         assertThat(TransitCodec.fromMessage(message, Optional.of(BEFORE))).isEqualTo(AFTER);
         assertThat(FieldFormats.newerField(message, 6)).isEmpty();

@@ -124,7 +124,7 @@ final class Preflight {
                 .filter(summary -> summary.stack().name().equals(name))
                 .flatMap(summary -> summary.stack().revisions().stream())
                 .anyMatch(revision -> new Refusal.PreDeployRuns(name, revision.number())
-                        .sentence()
+                        .message()
                         .equals(failure.getMessage()));
     }
 }

@@ -87,7 +87,7 @@ final class OlderClusterGuard implements ClientInterceptor {
     }
 
     private static int maxLogFormat(Node manager) {
-        return manager.description().formats();
+        return manager.description().maxLogFormat();
     }
 
     private static void check(Message request, Node manager) {

@@ -12,6 +12,6 @@ final class CompatOption {
     private boolean compat;
 
     Reading reading() {
-        return compat ? Reading.PEER : Reading.OURS;
+        return compat ? Reading.DOCKER_STACK : Reading.STACKCTL;
     }
 }

@@ -72,7 +72,7 @@ final class ComposeInput {
                                 .environment(),
                         files)
                 : option.files();
-        boolean readsEnvFiles = reading != Reading.PEER || !envFiles.isEmpty();
+        boolean readsEnvFiles = reading != Reading.DOCKER_STACK || !envFiles.isEmpty();
         var envResult = readsEnvFiles
                 ? EnvironmentFiles.read(fileNames, envFiles, process, files)
                 : new EnvironmentFiles.Read(process, Diagnostics.none());

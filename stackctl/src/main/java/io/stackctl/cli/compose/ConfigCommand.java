@@ -51,7 +51,7 @@ public final class ConfigCommand implements Callable<Integer> {
     public Integer call() throws CommandException {
         ClassPreloading.loadForFiles();
         var file = new ComposeInput(context, compose, project.reading(compat)).forDisplay(!skipInterpolation);
-        boolean interpolated = !skipInterpolation && compat.reading() != Reading.PEER;
+        boolean interpolated = !skipInterpolation && compat.reading() != Reading.DOCKER_STACK;
         context.print(interpolated ? ConfigPrinter.printReplaced(file) : ConfigPrinter.print(file));
         return ExitCode.SUCCESS.number();
     }

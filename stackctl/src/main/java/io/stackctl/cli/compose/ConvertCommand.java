@@ -46,7 +46,7 @@ public final class ConvertCommand implements Callable<Integer> {
         var file = input.forDeploy();
         var converted = input.convert(stack, file);
         context.print(EngineRequests.print(converted, file, compat.reading()));
-        if (compat.reading() != Reading.PEER) {
+        if (compat.reading() != Reading.DOCKER_STACK) {
             RequestOmissions.of(converted.stack().orElseThrow())
                     .forEach(line -> context.printNotice("warning: " + line));
         }

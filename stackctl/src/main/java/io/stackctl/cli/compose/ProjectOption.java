@@ -13,12 +13,12 @@ final class ProjectOption {
     private boolean project;
 
     Reading reading() {
-        return project ? Reading.PROJECT : Reading.OURS;
+        return project ? Reading.PROJECT : Reading.STACKCTL;
     }
 
     /** For commands that also have {@code --compat}. */
     Reading reading(CompatOption compat) throws CommandException {
-        if (project && compat.reading() == Reading.PEER) {
+        if (project && compat.reading() == Reading.DOCKER_STACK) {
             throw CommandException.error("--project and --compat cannot be used together");
         }
         return project ? Reading.PROJECT : compat.reading();

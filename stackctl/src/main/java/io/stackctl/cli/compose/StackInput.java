@@ -105,7 +105,7 @@ public final class StackInput {
             throws CommandException, ClusterException, InterruptedException {
         StackNames.check(stack);
         var resolve = resolveImage();
-        var reading = build && project.reading() == Reading.OURS ? Reading.OURS_WITH_BUILDS : project.reading();
+        var reading = build && project.reading() == Reading.STACKCTL ? Reading.STACKCTL_WITH_BUILDS : project.reading();
         var files = new ComposeInput(context, compose, reading, Optional.of(stack));
         var file = files.forDeploy();
         fileToBuild = Optional.of(file).filter(_ -> reading.builds());
@@ -159,7 +159,7 @@ public final class StackInput {
         try (var client = context.connect()) {
             int format = client.managers().nodes().stream()
                     .filter(node -> node.role() == Node.Role.MANAGER)
-                    .mapToInt(node -> node.description().formats())
+                    .mapToInt(node -> node.description().maxLogFormat())
                     // The format is 0 for a manager that has not reported its node description yet.
                     .filter(managerFormat -> managerFormat > 0)
                     .min()

@@ -61,7 +61,7 @@ public final class NodeConditions {
     public static List<String> warnings(List<Node> nodes, List<ServiceState> services) {
         var tasks = services.stream()
                 .flatMap(service -> service.tasks().stream())
-                .filter(Task::staying)
+                .filter(Task::occupiesSlot)
                 .toList();
         var nodesWithTasks = tasks.stream()
                 .filter(Task::alive)

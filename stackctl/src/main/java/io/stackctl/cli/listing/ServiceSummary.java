@@ -57,7 +57,7 @@ public final class ServiceSummary {
             line("Stopped:\ttrue");
         }
         state.spec().schedule().ifPresent(schedule -> {
-            line("Schedule:\t" + schedule.timetable());
+            line("Schedule:\t" + schedule.cronWithZone());
             state.service().due().ifPresent(due -> line(" Next Run:\t" + due.at()));
         });
         switch (state.spec().mode()) {

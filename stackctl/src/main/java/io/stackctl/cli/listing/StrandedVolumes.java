@@ -30,9 +30,9 @@ final class StrandedVolumes {
         }
         return serviceTasks.stream()
                 .filter(other -> other.slot().equals(task.slot())
-                        && other.born().compareTo(task.born()) < 0
+                        && other.creationOrder().compareTo(task.creationOrder()) < 0
                         && other.status().runningSince().isPresent())
-                .max(Comparator.comparing(Task::born))
+                .max(Comparator.comparing(Task::creationOrder))
                 .flatMap(Task::node)
                 .filter(previousNode -> !task.node().get().equals(previousNode))
                 .map(previousNode -> "previously ran on " + hostname.apply(previousNode) + "; its data in volume "

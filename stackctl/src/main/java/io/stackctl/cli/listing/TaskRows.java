@@ -125,7 +125,7 @@ public final class TaskRows {
         var names = new LinkedHashMap<TaskWarning, List<String>>();
         var rows = new TaskRows(response, options);
         for (NamedTask entry : rows.tasks(filters)) {
-            if (entry.task().wanted()) {
+            if (entry.task().shouldRun()) {
                 for (TaskWarning warning : rows.warnings(entry)) {
                     var key = new TaskWarning(warning.decodedKind(), Cells.oneLine(warning.text()));
                     names.computeIfAbsent(key, _ -> new ArrayList<>()).add(entry.name());
@@ -162,7 +162,7 @@ public final class TaskRows {
             int order = NaturalOrder.COMPARATOR.compare(left.name(), right.name());
             return order != 0
                     ? order
-                    : right.task().born().compareTo(left.task().born());
+                    : right.task().creationOrder().compareTo(left.task().creationOrder());
         });
         return tasks;
     }
@@ -246,7 +246,7 @@ public final class TaskRows {
         if (down.isPresent()) {
             return "Unknown (node down) " + Cells.lowercaseAgo(down.get().updatedAt(), options.now());
         }
-        if (task.status().halted() && task.alive() && task.stopFailure().isEmpty()) {
+        if (task.status().processExited() && task.alive() && task.stopFailure().isEmpty()) {
             return "Unknown (engine down) " + Cells.lowercaseAgo(task.status().at(), options.now());
         }
         boolean pending = task.phase() == Phase.NEW && task.waiting().isPresent();
@@ -256,7 +256,7 @@ public final class TaskRows {
 
     /** Formats the ERROR cell. It is never truncated, because a partial error message is useless. */
     private String error(Task task, List<Task> serviceTasks) {
-        if (task.rests(options.now())) {
+        if (task.awaitsNextRun(options.now())) {
             return "\"next run in " + Durations.brief(Duration.between(options.now(), task.notBefore())) + "\"";
         }
         return task.status()

@@ -17,7 +17,7 @@ public final class TaskWaits {
 
     /** {@code serviceTasks} are the tasks of the same service. */
     public static Optional<String> reason(Task task, List<Task> serviceTasks, Instant now) {
-        if (!task.staying()
+        if (!task.occupiesSlot()
                 || task.node().isEmpty()
                 || task.phase().compareTo(Phase.RUNNING) >= 0
                 || now.isBefore(task.createdAt().plus(MIN_REPORTED_WAIT))
@@ -29,7 +29,7 @@ public final class TaskWaits {
         }
         if (task.phase() == Phase.READY && task.desired() == Desired.READY) {
             return serviceTasks.stream()
-                    .filter(other -> other.slot().equals(task.slot()) && other.alive() && !other.staying())
+                    .filter(other -> other.slot().equals(task.slot()) && other.alive() && !other.occupiesSlot())
                     .findFirst()
                     .map(old -> "waiting for task " + old.id() + " to stop"
                             + old.status().error().map(error -> ": " + error).orElse(""));

@@ -57,7 +57,7 @@ public final class HeldUpdates {
     }
 
     static boolean isPausedByUser(ServiceState service) {
-        return service.service().progress() instanceof Progress.Paused paused && paused.asked();
+        return service.service().progress() instanceof Progress.Paused paused && paused.userRequested();
     }
 
     static String state(ServiceState service) {

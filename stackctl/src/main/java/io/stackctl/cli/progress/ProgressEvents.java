@@ -52,7 +52,7 @@ public final class ProgressEvents {
         Map<TaskId, Task> earlierTasks = new TreeMap<>();
         earlier.ifPresent(state -> state.tasks().forEach(task -> earlierTasks.put(task.id(), task)));
         service.tasks().stream()
-                .sorted(Comparator.comparing(Task::slot).thenComparing(Task::born))
+                .sorted(Comparator.comparing(Task::slot).thenComparing(Task::creationOrder))
                 .forEach(task -> addTaskEvent(service, Optional.ofNullable(earlierTasks.get(task.id())), task));
         addRolloutEvent(service, earlier.map(state -> state.service().progress()));
     }
@@ -60,7 +60,7 @@ public final class ProgressEvents {
     private void addTaskEvent(ServiceState service, Optional<Task> earlier, Task task) {
         boolean relevant = earlier.isPresent()
                 || before.isPresent()
-                || task.born().revision().compareTo(expected.revision()) >= 0;
+                || task.creationOrder().revision().compareTo(expected.revision()) >= 0;
         if (!relevant) {
             return;
         }
@@ -87,7 +87,7 @@ public final class ProgressEvents {
                     label(task, after.nodes()) + "  "
                             + TaskDescriptions.oneLine(task.stopFailure().get())));
         } else if (isNewlyBlocked(earlier, task)) {
-            String reason = task.obstacle().map(TaskDescriptions::oneLine).orElse("");
+            String reason = task.blockedMessage().map(TaskDescriptions::oneLine).orElse("");
             collected.add(ProgressEvent.of(name, label(task, after.nodes()) + "  pending: " + reason));
         }
     }
@@ -96,9 +96,9 @@ public final class ProgressEvents {
     private boolean isNewlyBlocked(Optional<Task> earlier, Task task) {
         boolean delayed = task.attempts().total() > 0 && task.notBefore().isAfter(after.at());
         return task.alive()
-                && task.obstacle().isPresent()
+                && task.blockedMessage().isPresent()
                 && (!delayed || task.volumeWait().isPresent())
-                && !earlier.flatMap(Task::obstacle).equals(task.obstacle());
+                && !earlier.flatMap(Task::blockedMessage).equals(task.blockedMessage());
     }
 
     private void addRolloutEvent(ServiceState service, Optional<Progress> earlier) {
@@ -113,7 +113,7 @@ public final class ProgressEvents {
                         .map(reason -> ProgressEvent.rolloutFailure(service.shortName(), "rolling back", reason))
                         .orElseGet(() -> ProgressEvent.of(service.shortName(), "rolling back")));
             case Progress.Paused paused
-            when paused.asked() ->
+            when paused.userRequested() ->
                 collected.add(
                         ProgressEvent.of(service.shortName(), "paused: " + TaskDescriptions.oneLine(paused.why())));
             case Progress.Paused paused ->

@@ -122,7 +122,7 @@ public record ServiceHealth(
                         : withoutTask(Level.IDLE, State.STOPPED, "");
             }
             Progress progress = service.service().progress();
-            if (progress instanceof Progress.Paused paused && !paused.asked()) {
+            if (progress instanceof Progress.Paused paused && !paused.userRequested()) {
                 return failedRollout(paused).withSince(paused.at());
             }
             // A problem of the tasks outranks every other state of a rollout.
@@ -234,7 +234,7 @@ public record ServiceHealth(
         }
 
         private Optional<ServiceHealth> healthCheckProblem(Level level) {
-            return newest(task -> task.staying() && task.status().unhealthy())
+            return newest(task -> task.occupiesSlot() && task.status().unhealthy())
                     .map(task -> new ServiceHealth(
                             level,
                             State.UNHEALTHY,
@@ -252,13 +252,13 @@ public record ServiceHealth(
             }
             Optional<Task> withoutVolume = newest(task -> task.volumeWait().isPresent());
             return withoutVolume.map(task -> withoutTask(
-                            level, State.CANNOT_START, task.obstacle().orElseThrow())
+                            level, State.CANNOT_START, task.blockedMessage().orElseThrow())
                     .withSince(task.createdAt()));
         }
 
         private static boolean cannotBePlaced(Task task) {
             return task.alive()
-                    && task.staying()
+                    && task.occupiesSlot()
                     && task.node().isEmpty()
                     && task.waiting().isPresent()
                     && !task.waitsFor(WaitReason.RestartDelay.class);
@@ -313,7 +313,7 @@ public record ServiceHealth(
                     .filter(task -> task.slot().equals(current.slot())
                             && !task.alive()
                             && !task.id().equals(current.id()))
-                    .sorted(Comparator.comparing(Task::born).reversed())
+                    .sorted(Comparator.comparing(Task::creationOrder).reversed())
                     .limit(current.attempts().consecutive())
                     .map(task -> task.status().at())
                     .reduce(last.status().at(), BinaryOperator.minBy(Comparator.naturalOrder()));
@@ -371,7 +371,7 @@ public record ServiceHealth(
                                 .withSince(lastChange(_ -> true))
                         : withoutTask(Level.IDLE, State.SCALED_TO_0, "");
             }
-            Optional<Task> unreachableTask = newest(task -> task.alive() && task.staying() && isUnreachable(task));
+            Optional<Task> unreachableTask = newest(task -> task.alive() && task.occupiesSlot() && isUnreachable(task));
             if (unreachableTask.isPresent() && replicas.running() < replicas.desired()) {
                 return withoutTask(outageLevel(), State.DEGRADED, label(unreachableTask.get()) + " is unreachable")
                         .withSince(unreachableSince(unreachableTask.get()));
@@ -380,7 +380,7 @@ public record ServiceHealth(
                 return healthWhileStarting();
             }
             if (replicas.running() == 0) {
-                boolean awaitsNextRun = service.tasks().stream().anyMatch(task -> task.rests(now));
+                boolean awaitsNextRun = service.tasks().stream().anyMatch(task -> task.awaitsNextRun(now));
                 return withoutTask(Level.IDLE, awaitsNextRun ? State.SCHEDULED : State.COMPLETED, "");
             }
             return healthWhileRunning();
@@ -420,15 +420,15 @@ public record ServiceHealth(
 
         private String waitReason() {
             return newest(task -> task.alive()
-                            && task.staying()
-                            && !task.rests(now)
+                            && task.occupiesSlot()
+                            && !task.awaitsNextRun(now)
                             && task.waiting().isPresent())
                     .flatMap(Task::waiting)
                     .orElse("");
         }
 
         private Instant unreachableSince(Task task) {
-            return task.status().halted()
+            return task.status().processExited()
                     ? task.status().at()
                     : lastChange(node -> task.node().equals(Optional.of(node.id())));
         }
@@ -445,7 +445,7 @@ public record ServiceHealth(
         }
 
         private boolean isUnreachable(Task task) {
-            return task.status().halted()
+            return task.status().processExited()
                     || nodes.stream()
                             .anyMatch(node -> node.status().state() == Node.State.DOWN
                                     && task.node().equals(Optional.of(node.id())));
@@ -457,7 +457,7 @@ public record ServiceHealth(
         }
 
         private Optional<Task> newest(Predicate<Task> filter) {
-            return service.tasks().stream().filter(filter).max(Comparator.comparing(Task::born));
+            return service.tasks().stream().filter(filter).max(Comparator.comparing(Task::creationOrder));
         }
 
         private String failure(Task task) {

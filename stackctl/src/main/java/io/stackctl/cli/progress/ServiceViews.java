@@ -98,7 +98,7 @@ final class ServiceViews {
         }
         return switch (service.service().progress()) {
             case Progress.Paused paused
-            when paused.asked() ->
+            when paused.userRequested() ->
                 line(Mark.WAITING, HeldUpdates.state(service), TaskDescriptions.oneLine(paused.why()));
             case Progress.Paused paused -> line(Mark.FAILED, "paused", TaskDescriptions.oneLine(paused.why()));
             case Progress.RolledBack rollback -> rolledBack(rollback);
@@ -120,7 +120,8 @@ final class ServiceViews {
         if (!ProjectLifecycle.applies(service.spec())
                 || !(service.service().progress() instanceof Progress.Rolling rolling)
                 || done == desired
-                || service.tasks().stream().anyMatch(task -> task.born().compareTo(rolling.born()) >= 0)) {
+                || service.tasks().stream()
+                        .anyMatch(task -> task.creationOrder().compareTo(rolling.startPosition()) >= 0)) {
             return Optional.empty();
         }
         return service.spec()
@@ -211,7 +212,7 @@ final class ServiceViews {
         boolean completed = !slots.isEmpty()
                 && slots.stream()
                         .flatMap(slot -> slot.task().stream())
-                        .allMatch(task -> task.phase() == Phase.COMPLETE || task.rests(status.at()));
+                        .allMatch(task -> task.phase() == Phase.COMPLETE || task.awaitsNextRun(status.at()));
         return line(
                 Mark.DONE,
                 completed ? COMPLETED : TaskDescriptions.servingLabel(service),
@@ -221,7 +222,7 @@ final class ServiceViews {
     private Optional<String> nextRun() {
         return slots.stream()
                 .flatMap(slot -> slot.task().stream())
-                .filter(task -> task.rests(status.at()))
+                .filter(task -> task.awaitsNextRun(status.at()))
                 .map(Task::notBefore)
                 .min(Comparator.naturalOrder())
                 .map(next -> "next run in " + Durations.brief(Duration.between(status.at(), next)));
@@ -239,7 +240,7 @@ final class ServiceViews {
 
     private ServiceView unconvergedView() {
         boolean hasOutdatedTasks = service.tasks().stream()
-                .anyMatch(task -> task.staying()
+                .anyMatch(task -> task.occupiesSlot()
                         && task.alive()
                         && !task.version().equals(service.service().version()));
         boolean placed = slots.stream()

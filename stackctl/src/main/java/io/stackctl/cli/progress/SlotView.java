@@ -62,13 +62,14 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPredecessor
     /** A global service's task on a node that is down or out of sync is not waited for. */
     private static boolean isDownOrOutOfSync(NodeId id, List<Node> nodes) {
         return nodes.stream()
-                .anyMatch(node -> node.id().equals(id) && (node.status().state() == Node.State.DOWN || node.behind()));
+                .anyMatch(node ->
+                        node.id().equals(id) && (node.status().state() == Node.State.DOWN || node.isOutOfSync()));
     }
 
     private static SlotView of(ServiceState service, Place place, Instant now) {
         var newestFirst = place.tasks().reversed();
         var current = newestFirst.stream()
-                .filter(task -> task.staying() && task.alive())
+                .filter(task -> task.occupiesSlot() && task.alive())
                 .findFirst();
         if (current.isEmpty()) {
             var last = place.newest();
@@ -83,7 +84,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPredecessor
                 .findFirst()
                 .filter(other -> other.phase().failure());
         return new SlotView(
-                place.slot(), current, failure, serving || task.rests(now) ? Stage.DONE : Stage.IN_PROGRESS);
+                place.slot(), current, failure, serving || task.awaitsNextRun(now) ? Stage.DONE : Stage.IN_PROGRESS);
     }
 
     private static Stage stageAfterExit(ServiceState service, Task task) {
@@ -94,7 +95,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPredecessor
             return Stage.DONE;
         }
         // A run-once task that was lost or stopped is not replaced either.
-        boolean finished = !task.alive() && !task.wanted();
+        boolean finished = !task.alive() && !task.shouldRun();
         return finished || task.phase().failure() || task.phase() == Phase.COMPLETE ? Stage.FAILED : Stage.IN_PROGRESS;
     }
 

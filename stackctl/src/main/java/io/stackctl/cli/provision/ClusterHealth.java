@@ -58,7 +58,7 @@ final class ClusterHealth {
         if (node.role() == Node.Role.MANAGER && !cluster.isReachable(node)) {
             return Optional.of("is an unreachable manager");
         }
-        if (node.behind() || !node.description().syncError().isEmpty()) {
+        if (node.isOutOfSync() || !node.description().syncError().isEmpty()) {
             return Optional.of("is out of sync");
         }
         return node.description().engine().isEmpty() ? Optional.of("cannot reach its Docker Engine") : Optional.empty();

@@ -68,7 +68,7 @@ final class TaskFailures {
             // If a task stopped a rollout but neither failed nor exited, it must have missed the progress deadline.
             if (!first.phase().failure() && first.phase() != Phase.COMPLETE) {
                 return "a task was not serving within x-progress-deadline"
-                        + first.obstacle()
+                        + first.blockedMessage()
                                 .map(message -> ": " + TaskDescriptions.oneLine(message))
                                 .orElse("");
             }

@@ -41,7 +41,8 @@ class TaskWaitsTest {
                         .error(Task.STOP_FAILURE + "it survives"))
                 .task(task(1, Phase.READY).id("new").desired(Desired.READY))
                 .build();
-        var next = service.tasks().stream().filter(Task::staying).findFirst().orElseThrow();
+        var next =
+                service.tasks().stream().filter(Task::occupiesSlot).findFirst().orElseThrow();
 
         assertThat(after(20, next, service))
                 .isEqualTo("waiting for task old to stop: cannot stop its container: it survives");

@@ -97,7 +97,7 @@ final class AnonymousMounts {
         }
         try {
             var target = VolumeDirectory.of(
-                    engine.ensure(name, mount.labels(), mount.maker().options()));
+                    engine.ensure(name, mount.labels(), mount.effectiveDriver().options()));
             if (target.isEmpty()) {
                 VolumeDirectory.of(source.get()).moveTo(target);
             }

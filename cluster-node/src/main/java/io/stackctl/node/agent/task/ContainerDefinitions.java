@@ -140,7 +140,7 @@ public final class ContainerDefinitions {
                     network.id().value(),
                     address,
                     options(task, network),
-                    network.ipv6().map(subnet -> subnet.beside(address)),
+                    network.ipv6().map(subnet -> subnet.deriveFrom(address)),
                     Optional.of(network.gateway())));
         }
         return new Networking.ClusterNetworks(endpoints);

@@ -94,7 +94,7 @@ final class ContainerStop {
 
         tracker.setBlocked(
                 new TaskError.CannotStop(obstacle.map(reason -> reason + ": ").orElse("") + state.cause()));
-        if (tracker.phase() == Phase.RUNNING && !tracker.status().halted()) {
+        if (tracker.phase() == Phase.RUNNING && !tracker.status().processExited()) {
             tracker.setStatus(tracker.status().halt()); // Takes an unhealthy task out of the load balancers.
         }
     }

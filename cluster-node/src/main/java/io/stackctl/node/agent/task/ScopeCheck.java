@@ -80,8 +80,8 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
     }
 
     private static MountSpec.Volume asMount(EngineVolumes.Volume found, MountSpec.Volume requested) {
-        var driver = found.driver().equals(requested.maker().name() + LATEST)
-                ? requested.maker().name()
+        var driver = found.driver().equals(requested.effectiveDriver().name() + LATEST)
+                ? requested.effectiveDriver().name()
                 : found.driver();
         return new MountSpec.Volume(
                 requested.name(),

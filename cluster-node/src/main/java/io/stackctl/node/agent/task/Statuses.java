@@ -147,7 +147,7 @@ public final class Statuses {
         var error = truncate(reason);
         // The new error replaces the one that marks the task as unhealthy, so set the halted flag to keep the task out
         // of the load balancers.
-        boolean halted = before.halted() || (before.phase() == Phase.RUNNING && before.unhealthy());
+        boolean halted = before.processExited() || (before.phase() == Phase.RUNNING && before.unhealthy());
         return waiting(before, at, TaskActivity.waiting(error.text()), Optional.of(error), halted);
     }
 

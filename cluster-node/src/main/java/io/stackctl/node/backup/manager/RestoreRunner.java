@@ -146,8 +146,8 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
                     .findFirst()
                     .ifPresentOrElse(
                             mount -> command.addAllLabels(Pairs.toMessages(mount.labels()))
-                                    .addAllOptions(
-                                            Pairs.toMessages(mount.maker().options())),
+                                    .addAllOptions(Pairs.toMessages(
+                                            mount.effectiveDriver().options())),
                             () -> stack(planned, snapshot)
                                     .ifPresent(stack -> command.addAllLabels(
                                             Pairs.toMessages(new TreeMap<>(Map.of(Namespace.LABEL, stack))))));
@@ -231,7 +231,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
                     || ProjectLifecycle.isOneShot(state.spec(service))) {
                 continue;
             }
-            if (service.stopped() || state.tasks().of(service.id()).values().noneMatch(Task::staying)) {
+            if (service.stopped() || state.tasks().of(service.id()).values().noneMatch(Task::occupiesSlot)) {
                 operation.warn("service " + service.name() + " was not running; start it with `stackctl start "
                         + service.name() + "`");
                 continue;
@@ -251,7 +251,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
                 .tasks()
                 .of(service.id())
                 .values()
-                .filter(Task::staying)
+                .filter(Task::occupiesSlot)
                 .toList();
         if (tasks.isEmpty()) {
             throw Refusals.refused(failure);

@@ -161,7 +161,7 @@ public final class Listings {
                 .current()
                 .ifPresent(current -> status.setStackRevision(current.number())
                         .setOrigin(StackCodec.originToMessage(current.origin())));
-        StackPhase.whyBack(stack.get()).ifPresent(status::setWhyBack);
+        StackPhase.rollbackReason(stack.get()).ifPresent(status::setWhyBack);
         StackPhase.services(state, stack.get()).forEach(service -> status.addServices(service(service)));
         return status.setPhase(StackCodec.toMessage(StackPhase.of(state, stack.get())))
                 .build();

@@ -28,7 +28,7 @@ public final class CronEvaluator implements Timetable {
             var _ = ZoneId.of(schedule.zone());
             return Optional.empty();
         } catch (IllegalArgumentException | DateTimeException invalid) {
-            return Optional.of("the schedule \"" + schedule.timetable() + "\" is invalid: " + invalid.getMessage());
+            return Optional.of("the schedule \"" + schedule.cronWithZone() + "\" is invalid: " + invalid.getMessage());
         }
     }
 }

@@ -19,7 +19,7 @@ public final class LogFormatSelector {
         int readable = state.nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER)
-                .mapToInt(node -> node.description().formats())
+                .mapToInt(node -> node.description().maxLogFormat())
                 .min()
                 .orElse(0);
         var settings = state.settings();
@@ -31,7 +31,7 @@ public final class LogFormatSelector {
     /** Returns why a node is too old to become a manager, or empty if it is not. */
     public static Optional<String> tooOldReason(ClusterState state, Node node) {
         int clusterFormat = state.settings().format();
-        int nodeFormat = node.description().formats();
+        int nodeFormat = node.description().maxLogFormat();
         return nodeFormat >= clusterFormat
                 ? Optional.empty()
                 : Optional.of("node " + node.id() + " supports Raft log formats up to " + nodeFormat

@@ -23,7 +23,8 @@ final class NodeReports {
                         .with(Node.NodeStatus.ready(address, node.status().sync()), now))
                 // A daemon that was downgraded to a version without conditions would never clear its stored conditions,
                 // so clear them here.
-                .map(node -> description.formats() < NodeCondition.FORMAT ? node.withConditions(List.of(), now) : node)
+                .map(node ->
+                        description.maxLogFormat() < NodeCondition.FORMAT ? node.withConditions(List.of(), now) : node)
                 // Write only nodes that really changed: every node reconnects after a leader change, and each changed
                 // node makes the reconciler examine its services.
                 .filter(node -> state.nodes()
@@ -41,7 +42,7 @@ final class NodeReports {
      * would briefly disconnect the node from the overlay networks.
      */
     private static Node.Description mergeHello(Node.Description existing, Node.Description reported) {
-        return reported.dataPath().isEmpty() && reported.formats() >= existing.formats()
+        return reported.dataPath().isEmpty() && reported.maxLogFormat() >= existing.maxLogFormat()
                 ? reported.with(existing.dataPath())
                         .withServiceAddresses(existing.serviceAddresses())
                         .with(existing.networks())

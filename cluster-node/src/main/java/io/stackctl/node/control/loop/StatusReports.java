@@ -34,7 +34,7 @@ public final class StatusReports {
         statuses.forEach((key, reported) -> state.tasks()
                 .get(key)
                 .filter(task -> task.node().equals(Optional.of(node)))
-                .flatMap(task -> task.hearing(sanitize(state, reported, now)))
+                .flatMap(task -> task.applyStatusReport(sanitize(state, reported, now)))
                 .ifPresent(task -> changes.add(new Change.PutTask(task))));
         return changes;
     }
@@ -49,7 +49,7 @@ public final class StatusReports {
                 reported.container().filter(id -> id.length() <= Limits.CONTAINER_ID_LENGTH),
                 Optional.empty(),
                 reported.hostPorts().stream().limit(Limits.HOST_PORTS).toList(),
-                reported.halted(),
+                reported.processExited(),
                 reported.typedWarnings().stream()
                         .map(warning -> new TaskWarning(warning.kind(), truncate(warning.text())))
                         .toList(),

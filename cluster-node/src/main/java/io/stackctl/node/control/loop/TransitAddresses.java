@@ -16,7 +16,7 @@ final class TransitAddresses {
 
     /** Assigns addresses to nodes that have none, or whose address is outside the current range. */
     static List<Change> changes(ClusterState state) {
-        if (!state.settings().joinsNodes()) {
+        if (!state.settings().supportsMultiNodeNetworks()) {
             return List.of();
         }
         var range = state.settings().dataPathRange();

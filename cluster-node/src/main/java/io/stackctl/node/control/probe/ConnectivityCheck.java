@@ -85,11 +85,11 @@ public final class ConnectivityCheck {
 
     /** Returns the nodes that are ready and support connectivity checks. */
     private static List<Node> checkableNodes(ClusterState state) {
-        return state.settings().joinsNodes()
+        return state.settings().supportsMultiNodeNetworks()
                 ? state.nodes()
                         .values()
                         .filter(node -> node.status().state() == Node.State.READY
-                                && node.description().formats()
+                                && node.description().maxLogFormat()
                                         >= state.settings().format())
                         .toList()
                 : List.of();

@@ -33,7 +33,7 @@ final class HostFindings {
             }
             reply.addHosts(host);
         });
-        if (state.settings().joinsNodes()) {
+        if (state.settings().supportsMultiNodeNetworks()) {
             reply.setDataPathRange(state.settings().dataPathRange().toString());
         }
         return reply.build();

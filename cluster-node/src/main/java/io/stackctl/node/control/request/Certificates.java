@@ -117,7 +117,7 @@ public final class Certificates {
                     now,
                     certificateExpiry.isBefore(requestedExpiry) ? certificateExpiry : requestedExpiry,
                     JoinToken.digestInHex(trust.issuingRoot()));
-            return new IssuedClientCertificate(client, chain, trust.believed(), cluster);
+            return new IssuedClientCertificate(client, chain, trust.trustedRoots(), cluster);
         } catch (TrustException refused) {
             throw Status.INVALID_ARGUMENT.withDescription(refused.getMessage()).asException();
         }

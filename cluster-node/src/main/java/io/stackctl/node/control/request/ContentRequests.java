@@ -120,7 +120,7 @@ public final class ContentRequests {
             for (var nameOrId : namesOrIds) {
                 switch (ContentPlans.remove(draft, kind, nameOrId, stepwise)) {
                     case ContentPlans.Outcome.Refused(var refusal) ->
-                        removals.add(new Removal(nameOrId, Optional.of(refusal.sentence())));
+                        removals.add(new Removal(nameOrId, Optional.of(refusal.message())));
                     case ContentPlans.Outcome.Accepted(var _, var _, var planned) -> {
                         removals.add(new Removal(nameOrId, Optional.empty()));
                         changes.addAll(planned);

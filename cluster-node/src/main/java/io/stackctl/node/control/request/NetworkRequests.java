@@ -78,7 +78,7 @@ public final class NetworkRequests {
                         .orElseGet(() -> new NetworkPlans.Outcome.Refused(NetworkPlans.unknown(current, nameOrId)));
                 switch (outcome) {
                     case NetworkPlans.Outcome.Refused(var refusal) ->
-                        removals.add(new ContentRequests.Removal(nameOrId, Optional.of(refusal.sentence())));
+                        removals.add(new ContentRequests.Removal(nameOrId, Optional.of(refusal.message())));
                     case NetworkPlans.Outcome.Accepted(var _, var planned) -> {
                         removals.add(new ContentRequests.Removal(nameOrId, Optional.empty()));
                         changes.addAll(planned);

@@ -47,7 +47,7 @@ public final class PlanRefusals {
                 .toList();
         var messages = reasons.stream()
                 .filter(reason -> !(reason instanceof Unplaceable))
-                .map(Refusal::sentence);
+                .map(Refusal::message);
         var message = Stream.concat(
                         messages, unplaceable.isEmpty() ? Stream.of() : Stream.of(UnplaceableText.of(unplaceable)))
                 .collect(Collectors.joining("\n"));

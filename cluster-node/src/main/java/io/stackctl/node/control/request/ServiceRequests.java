@@ -169,7 +169,7 @@ public final class ServiceRequests {
             for (var nameOrId : namesOrIds) {
                 var live = Lookup.service(draft, nameOrId);
                 if (live.isEmpty()) {
-                    var message = ServicePlans.unknown(state, nameOrId).sentence();
+                    var message = ServicePlans.unknown(state, nameOrId).message();
                     removals.add(new ContentRequests.Removal(nameOrId, Optional.of(message)));
                 } else {
                     var planned = ServicePlans.remove(draft, live.get(), planContext(context));

@@ -257,7 +257,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                     hello.getTakesPieces(),
                     hello.getTakesCommands(),
                     hello.getAcceptsHostQueries(),
-                    description.formats());
+                    description.maxLogFormat());
             var opened = new AgentSession(
                     peer, sessionNumbers.incrementAndGet(), publisher, loop, permits, outbox, peers::voterIncarnation);
             if (hello.hasResumePoint()) {

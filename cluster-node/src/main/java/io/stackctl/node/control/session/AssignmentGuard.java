@@ -56,9 +56,9 @@ final class AssignmentGuard {
                         // The node would stop a running task that is omitted. Without a substitute, keep the failing
                         // assignment, so that no message is sent.
                         .or(() -> Optional.of(assignment)
-                                .filter(_ -> task.wanted() && task.phase().compareTo(Phase.READY) >= 0))
+                                .filter(_ -> task.shouldRun() && task.phase().compareTo(Phase.READY) >= 0))
                         .ifPresent(substitute -> tasks.put(task.key(), substitute));
-                if (!tasks.containsKey(task.key()) && task.alive() && !task.wanted()) {
+                if (!tasks.containsKey(task.key()) && task.alive() && !task.shouldRun()) {
                     // The agent will never report the omitted task as stopped. Quarantine its workload, because a
                     // removal stops waiting for tasks only if the workload is quarantined.
                     report(state, task.service(), true, bug);

@@ -41,7 +41,7 @@ final class MembershipFeed {
                 .setRotatesLogs(state.settings().rotatesLogs())
                 .setCleansImages(state.settings().cleansImages())
                 .addAllManagers(managers);
-        state.trust().ifPresent(trust -> update.setRoot(trust.believed()).setIssuer(trust.issuingRoot()));
+        state.trust().ifPresent(trust -> update.setRoot(trust.trustedRoots()).setIssuer(trust.issuingRoot()));
         var membership = Optional.of(update.build());
         if (membership.equals(sent)) {
             return Optional.empty();

@@ -87,7 +87,7 @@ public final class HostRoutes {
             if (subnet.isEmpty()) {
                 continue;
             }
-            var address = subnet.get().beside(network.subnet().base());
+            var address = subnet.get().deriveFrom(network.subnet().base());
             if (!route(program.get(), address).contains(device)) {
                 return Optional.of(
                         "an IPv6 route or rule diverts the traffic of network %s (%s); remove it, or if it is outside the main table, run: ip -6 rule add to %2$s lookup main priority 1"

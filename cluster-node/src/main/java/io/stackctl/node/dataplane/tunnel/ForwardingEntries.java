@@ -110,7 +110,7 @@ final class ForwardingEntries {
     /** Returns all of a container's addresses on the network, given its IPv4 address. */
     private List<String> addresses(Ipv4Address address) {
         return ipv6.map(subnet ->
-                        List.of(address.toString(), subnet.beside(address).toString()))
+                        List.of(address.toString(), subnet.deriveFrom(address).toString()))
                 .orElseGet(() -> List.of(address.toString()));
     }
 

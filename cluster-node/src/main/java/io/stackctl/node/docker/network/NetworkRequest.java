@@ -42,9 +42,10 @@ final class NetworkRequest {
         network.ipv6().ifPresent(subnet -> {
             var ipv6 = pools.addObject()
                     .put("Subnet", subnet.toString())
-                    .put("Gateway", subnet.beside(network.gateway()).toString());
+                    .put("Gateway", subnet.deriveFrom(network.gateway()).toString());
             network.range()
-                    .ifPresent(range -> ipv6.put("IPRange", subnet.beside(range).toString()));
+                    .ifPresent(range ->
+                            ipv6.put("IPRange", subnet.deriveFrom(range).toString()));
         });
         body.set("Options", ContainerRequest.map(options(network)));
         body.set("Labels", ContainerRequest.map(Labels.of(network, owner)));

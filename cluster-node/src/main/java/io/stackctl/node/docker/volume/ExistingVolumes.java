@@ -50,7 +50,7 @@ public final class ExistingVolumes {
                         option -> options.put(option.getKey(), option.getValue().asString("")));
         var actual =
                 new MountSpec.Driver(withoutLatestTag(existing.path("Driver").asString("")), options);
-        var declared = requested.maker();
+        var declared = requested.effectiveDriver();
         var differences =
                 new MountSpec.Driver(withoutLatestTag(declared.name()), declared.options()).differences(actual);
         return differences.isEmpty()

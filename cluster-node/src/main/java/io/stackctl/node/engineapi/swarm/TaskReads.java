@@ -165,7 +165,7 @@ final class TaskReads {
             case Serving.Draining draining -> draining.end();
             case Serving.Pending _, Serving.In _, Serving.Out _ -> task.desired();
         };
-        return (task.wanted() ? desired : task.desired()).name().toLowerCase(Locale.ROOT);
+        return (task.shouldRun() ? desired : task.desired()).name().toLowerCase(Locale.ROOT);
     }
 
     Fields render(Task task) {

@@ -55,7 +55,7 @@ final class EmptyVolumes {
                 .values()
                 .filter(service -> service.name().equals(loss.getService()))
                 .flatMap(service -> Place.all(state.tasks().of(service.id())).stream())
-                .flatMap(place -> Stream.concat(place.staying().stream(), place.givenUp().stream()))
+                .flatMap(place -> Stream.concat(place.occupants().stream(), place.finalAttempt().stream()))
                 .flatMap(task -> copy(task, loss.getPath()).stream())
                 .toList();
     }

@@ -128,7 +128,7 @@ final class TransferLease implements AbortCheck, AutoCloseable {
         var pinned = new TreeSet<String>();
         for (var volume : volumes) {
             for (var user : users.of(volume)) {
-                if (user.mount().pins() && !user.derived()) {
+                if (user.mount().pinsToNode() && !user.derived()) {
                     if (node.filter(Constraints.allowed(user.spec().placement()))
                             .isEmpty()) {
                         excluded.add(user.spec().name());
@@ -138,14 +138,14 @@ final class TransferLease implements AbortCheck, AutoCloseable {
                 }
             }
             VolumeOperations.tasks(state, volume, source::equals)
-                    .filter(Task::wanted)
+                    .filter(Task::shouldRun)
                     .map(task -> state.spec(task.spec()).name())
                     .filter(pinned::contains)
                     .forEach(servicesToRestart::add);
             // Tasks that wait for the volume have no node yet.
             state.tasks()
                     .values()
-                    .filter(task -> task.wanted() && task.node().isEmpty())
+                    .filter(task -> task.shouldRun() && task.node().isEmpty())
                     .map(task -> state.spec(task.spec()).name())
                     .filter(pinned::contains)
                     .forEach(servicesToRestart::add);
@@ -245,7 +245,7 @@ final class TransferLease implements AbortCheck, AutoCloseable {
                         candidate -> candidate.name().equals(service) && !candidate.removing() && !candidate.stopped());
         return expected
                 && tasks.stream()
-                        .noneMatch(task -> task.wanted()
+                        .noneMatch(task -> task.shouldRun()
                                 && task.phase() == Phase.RUNNING
                                 && task.node().equals(Optional.of(target)));
     }

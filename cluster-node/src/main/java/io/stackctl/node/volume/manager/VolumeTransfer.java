@@ -221,7 +221,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         VolumeListing.mounts(VolumeUsers.of(state), name)
                 .findFirst()
                 .ifPresent(mount -> write.addAllLabels(Pairs.toMessages(mount.labels()))
-                        .addAllOptions(Pairs.toMessages(mount.maker().options())));
+                        .addAllOptions(Pairs.toMessages(mount.effectiveDriver().options())));
         // Wait for the first data before stopping any task, in case the client has nothing to send yet.
         var part = parts.next(client);
         try (var lease = new TransferLease(publisher, loop, client, to, List.of(name))) {

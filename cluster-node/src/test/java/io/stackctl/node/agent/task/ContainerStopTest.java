@@ -118,7 +118,7 @@ class ContainerStopTest {
         bench.awaitMessage("old", Task.STOP_FAILURE);
         muchLater();
 
-        assertThat(bench.await("old", Phase.RUNNING).halted()).isTrue();
+        assertThat(bench.await("old", Phase.RUNNING).processExited()).isTrue();
         bench.engine.succeed(Verb.STOP);
         bench.await("old", Phase.FAILED);
     }

@@ -51,7 +51,7 @@ class EngineOutageTest {
         });
         assertThat(bench.await("t2", Phase.ORPHANED).error())
                 .contains("the Docker Engine on its node stopped responding");
-        assertThat(bench.await("t1", Phase.RUNNING).halted()).isFalse();
+        assertThat(bench.await("t1", Phase.RUNNING).processExited()).isFalse();
 
         bench.engine.comeBack();
         bench.awaitMessage("t1", "started");
@@ -67,7 +67,7 @@ class EngineOutageTest {
         Await.until(
                 "the task is halted",
                 WorkerFixture.LIMIT,
-                () -> bench.await("t1", Phase.RUNNING).halted());
+                () -> bench.await("t1", Phase.RUNNING).processExited());
 
         bench.clock.pass(AgentLimits.ENGINE_GRACE);
         bench.await("t1", Phase.ORPHANED);

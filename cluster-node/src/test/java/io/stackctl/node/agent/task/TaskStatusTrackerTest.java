@@ -35,6 +35,6 @@ class TaskStatusTrackerTest {
         account.setStatus(account.status().halt());
         account.clearBlocked();
         assertThat(account.status()).isEqualTo(complaining);
-        assertThat(reported.getLast().halted()).isFalse();
+        assertThat(reported.getLast().processExited()).isFalse();
     }
 }

@@ -2,8 +2,8 @@ package io.stackctl.node.backup.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
-import io.stackctl.node.Await;
 import io.stackctl.node.volume.files.TreeDigest;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

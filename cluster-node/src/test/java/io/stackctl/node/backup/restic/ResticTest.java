@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
-import io.stackctl.node.Await;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.ResticAccess;
 import java.io.ByteArrayOutputStream;

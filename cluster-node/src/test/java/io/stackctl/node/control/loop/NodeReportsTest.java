@@ -66,7 +66,7 @@ class NodeReportsTest {
     void aDaemonThatIsTooOldToEndConditionsLosesThem() {
         report(Map.of(Kind.DISK_FULL, "full"));
 
-        assertThat(NODE.description().formats()).isLessThan(NodeCondition.FORMAT);
+        assertThat(NODE.description().maxLogFormat()).isLessThan(NodeCondition.FORMAT);
         state = state.with(NodeReports.sessionStarted(state, NODE.id(), NODE.description(), "192.0.2.1", now));
 
         assertThat(stored()).isEmpty();

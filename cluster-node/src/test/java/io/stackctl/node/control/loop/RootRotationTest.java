@@ -70,7 +70,7 @@ class RootRotationTest {
         var done = state.with(RootRotation.finish(state)).trust().orElseThrow();
         assertThat(done.root()).isEqualTo(desired);
         assertThat(done.rotation()).isEmpty();
-        assertThat(done.believed()).isEqualTo(desired);
+        assertThat(done.trustedRoots()).isEqualTo(desired);
         for (var role : Node.Role.values()) {
             assertThat(JoinToken.of(done, role)).isNotEqualTo(JoinToken.of(trust, role));
             assertThat(JoinToken.of(trust, role).roleIn(done)).isEmpty();

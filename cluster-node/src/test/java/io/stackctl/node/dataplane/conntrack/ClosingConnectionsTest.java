@@ -2,7 +2,7 @@ package io.stackctl.node.dataplane.conntrack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.node.Await;
+import io.stackctl.fixtures.Await;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;

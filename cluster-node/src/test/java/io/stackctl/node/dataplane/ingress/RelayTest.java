@@ -3,7 +3,7 @@ package io.stackctl.node.dataplane.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.node.Await;
+import io.stackctl.fixtures.Await;
 import io.stackctl.node.FreePorts;
 import io.stackctl.node.io.EventLoops;
 import java.io.IOException;

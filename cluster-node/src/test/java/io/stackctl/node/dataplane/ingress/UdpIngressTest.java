@@ -2,7 +2,7 @@ package io.stackctl.node.dataplane.ingress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.node.Await;
+import io.stackctl.fixtures.Await;
 import io.stackctl.node.FreePorts;
 import io.stackctl.node.io.EventLoops;
 import java.io.IOException;
@@ -182,7 +182,7 @@ final class UdpIngressTest {
                 client.tryQuery("x", Duration.ofMillis(500)).ifPresent(response -> first.set(response.seenFrom()));
                 return first.get() != 0;
             });
-            Await.until(
+            Await.pollingEvery(
                     "the client comes through another socket",
                     Duration.ofMillis(120),
                     () -> client.tryQuery("y", Duration.ofMillis(500))

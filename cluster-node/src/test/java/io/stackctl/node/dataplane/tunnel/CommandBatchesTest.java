@@ -3,7 +3,7 @@ package io.stackctl.node.dataplane.tunnel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.node.Await;
+import io.stackctl.fixtures.Await;
 import io.stackctl.node.dataplane.tunnel.CommandBatches.Failure;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.stackctl.node.docker.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.stackctl.node.Await;
+import io.stackctl.fixtures.Await;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.node.Await;
+import io.stackctl.fixtures.Await;
 import io.stackctl.node.io.EventLoops;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -165,7 +165,7 @@ final class ApiServerTest {
             slow.send("GET /slow HTTP/1.1\nHost: docker\n\n");
             slow.receive("\n\n");
             var before = new AtomicLong(-1);
-            Await.until("the engine stops sending", java.time.Duration.ofMillis(300), () -> {
+            Await.pollingEvery("the engine stops sending", java.time.Duration.ofMillis(300), () -> {
                 long now = sent.get();
                 return now > 0 && before.getAndSet(now) == now;
             });

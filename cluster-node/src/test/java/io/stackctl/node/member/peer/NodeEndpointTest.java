@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
-import io.stackctl.node.Await;
+import io.stackctl.fixtures.Await;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.trust.Authority;

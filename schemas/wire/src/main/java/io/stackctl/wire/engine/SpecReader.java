@@ -259,7 +259,7 @@ public final class SpecReader {
                 protocol,
                 mode,
                 host,
-                existing.flatMap(PortSpec::park),
+                existing.flatMap(PortSpec::parkTimeout),
                 existing.map(PortSpec::proxyProtocol).orElse(false));
     }
 }

@@ -69,7 +69,7 @@ public record NetworkState(
      * none.
      */
     public String ipv6(String address) {
-        return ipv6.flatMap(subnet -> Ipv4Address.parse(address).map(subnet::beside))
+        return ipv6.flatMap(subnet -> Ipv4Address.parse(address).map(subnet::deriveFrom))
                 .map(Ipv6Address::toString)
                 .orElse("");
     }

@@ -60,7 +60,7 @@ final class LastUpdate {
         var specs = client.tasks(Optional.empty(), List.of(service.name())).specs();
         return service.tasks().stream()
                 .filter(task -> !task.spec().equals(current))
-                .max(Comparator.comparing(Task::born))
+                .max(Comparator.comparing(Task::creationOrder))
                 .flatMap(task -> Optional.ofNullable(specs.get(task.spec()))
                         .map(undone -> new Update(task.spec(), Optional.of(service.spec()), undone)));
     }

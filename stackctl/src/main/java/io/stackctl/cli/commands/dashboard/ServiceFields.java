@@ -84,7 +84,7 @@ final class ServiceFields {
     /** Whether no node accepts a current task, or the task that made the rollout fail. */
     private static boolean hasUnschedulableTask(ServiceState service, ServiceHealth health) {
         return Stream.concat(
-                        health.failedTask().stream(), service.tasks().stream().filter(Task::staying))
+                        health.failedTask().stream(), service.tasks().stream().filter(Task::occupiesSlot))
                 .anyMatch(task -> task.waitsFor(WaitReason.Unschedulable.class));
     }
 

@@ -49,7 +49,7 @@ final class TaskFields {
         var failures = lastFailures(service);
         return service.tasks().stream()
                 .filter(Task::alive)
-                .sorted(NaturalOrder.by(this::slotLabel).thenComparing(Task::born))
+                .sorted(NaturalOrder.by(this::slotLabel).thenComparing(Task::creationOrder))
                 .map(task -> summary(service, task, failures));
     }
 
@@ -57,7 +57,7 @@ final class TaskFields {
     Stream<Fields> endedTasks(ServiceState service) {
         return service.tasks().stream()
                 .filter(task -> !task.alive())
-                .sorted(Comparator.comparing(Task::born).reversed())
+                .sorted(Comparator.comparing(Task::creationOrder).reversed())
                 .map(task -> summary(service, task, Map.of()));
     }
 
@@ -111,7 +111,7 @@ final class TaskFields {
         var last = new HashMap<Slot, Task>();
         service.tasks().stream()
                 .filter(task -> task.phase().failure())
-                .sorted(Comparator.comparing(Task::born))
+                .sorted(Comparator.comparing(Task::creationOrder))
                 .forEach(task -> last.put(task.slot(), task));
         return last;
     }
@@ -172,10 +172,10 @@ final class TaskFields {
                 .map(nodes::get)
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .isPresent();
-        if (down || (task.status().halted() && task.stopFailure().isEmpty())) {
+        if (down || (task.status().processExited() && task.stopFailure().isEmpty())) {
             return DisplayState.UNKNOWN;
         }
-        if (task.going()) {
+        if (task.isTerminating()) {
             return DisplayState.STOPPING;
         }
         if (task.node().isEmpty() || task.notBefore().isAfter(now)) {

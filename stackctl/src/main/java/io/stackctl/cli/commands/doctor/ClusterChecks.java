@@ -149,11 +149,11 @@ public final class ClusterChecks {
 
     private Finding checkLogFormats() {
         var highest = nodes.nodes().stream()
-                .mapToInt(node -> node.description().formats())
+                .mapToInt(node -> node.description().maxLogFormat())
                 .max()
                 .orElse(0);
         var outdatedNodes = nodes.nodes().stream()
-                .filter(node -> node.description().formats() < highest)
+                .filter(node -> node.description().maxLogFormat() < highest)
                 .map(ClusterChecks::name)
                 .collect(Collectors.joining(", "));
         return outdatedNodes.isEmpty()

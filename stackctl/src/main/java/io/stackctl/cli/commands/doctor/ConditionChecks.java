@@ -21,7 +21,7 @@ final class ConditionChecks {
                             condition.kind(),
                             LegacyText.nodeCondition(condition.message()))));
         }
-        boolean allReport = nodes.stream().allMatch(node -> node.description().formats() >= NodeCondition.FORMAT);
+        boolean allReport = nodes.stream().allMatch(node -> node.description().maxLogFormat() >= NodeCondition.FORMAT);
         return findings.isEmpty() && allReport
                 ? List.of(Finding.ok("conditions", "no node reports a problem"))
                 : findings;

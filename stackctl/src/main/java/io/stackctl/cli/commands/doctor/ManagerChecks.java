@@ -116,7 +116,7 @@ public final class ManagerChecks {
      * if every node is new enough to report clock skew as a node condition.
      */
     private void checkSessionClocks(Diagnosis manager, List<Finding> findings) {
-        if (nodes.nodes().stream().allMatch(node -> node.description().formats() >= NodeCondition.FORMAT)) {
+        if (nodes.nodes().stream().allMatch(node -> node.description().maxLogFormat() >= NodeCondition.FORMAT)) {
             return;
         }
         for (var clock : manager.clocks()) {

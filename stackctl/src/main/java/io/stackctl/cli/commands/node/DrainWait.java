@@ -108,7 +108,7 @@ final class DrainWait {
                 if (slotTasks.tasks().stream()
                         .anyMatch(task -> task.alive() && task.node().equals(Optional.of(node)))) {
                     var wait = slotTasks.newest().volumeWait();
-                    if (wait.isEmpty() || slotTasks.staying().size() < 2) {
+                    if (wait.isEmpty() || slotTasks.occupants().size() < 2) {
                         return List.of();
                     }
                     lines.add(service.name() + "." + slotTasks.slot().suffix() + ": " + wait.get());

@@ -33,12 +33,12 @@ final class OneOffTask {
      * replaced.
      */
     static Optional<Task> current(List<Task> tasks) {
-        return tasks.stream().max(Comparator.comparing(Task::born));
+        return tasks.stream().max(Comparator.comparing(Task::creationOrder));
     }
 
     /** Whether the task has ended and will not be replaced. */
     static boolean isFinished(Task task) {
-        return !task.alive() && !(task.phase() == Phase.ORPHANED && task.wanted());
+        return !task.alive() && !(task.phase() == Phase.ORPHANED && task.shouldRun());
     }
 
     private static Command applyOverrides(Command command, Overrides overrides) {

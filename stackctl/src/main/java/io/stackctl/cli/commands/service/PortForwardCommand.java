@@ -99,7 +99,7 @@ public final class PortForwardCommand implements Callable<Integer> {
     private static void requireSupport(ClusterClient client)
             throws CommandException, ClusterException, InterruptedException {
         for (var node : client.nodes().nodes()) {
-            int format = node.description().formats();
+            int format = node.description().maxLogFormat();
             if (node.role() == Node.Role.MANAGER && format > 0 && format < MIN_FORMAT) {
                 throw CommandException.error("manager " + node.description().hostname()
                         + " is too old to forward ports; run stackctl cluster upgrade");

@@ -42,7 +42,7 @@ public final class RunningTask {
                 .filter(task -> task.phase().started())
                 .min(Comparator.comparing((Task task) -> task.phase() != Phase.RUNNING)
                         .thenComparing(Task::slot)
-                        .thenComparing(Task::born, Comparator.reverseOrder()))
+                        .thenComparing(Task::creationOrder, Comparator.reverseOrder()))
                 .orElseThrow(() -> CommandException.error(
                         name + " has no running container; to see why, run: stackctl service ps --no-trunc SERVICE"));
     }

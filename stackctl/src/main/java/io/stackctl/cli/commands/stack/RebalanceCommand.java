@@ -99,7 +99,7 @@ public final class RebalanceCommand implements Callable<Integer> {
         var slotTasks = services.stream()
                 .flatMap(service -> service.tasks().stream()
                         .filter(task -> (service.name() + "." + task.slot().suffix()).equals(move.name())))
-                .filter(Task::staying)
+                .filter(Task::occupiesSlot)
                 .toList();
         return slotTasks.stream().noneMatch(task -> task.id().value().equals(move.task()))
                 && slotTasks.stream().allMatch(task -> task.phase() == Phase.RUNNING);

@@ -137,7 +137,7 @@ final class RestoreWait {
      */
     private boolean hasFreshStatus(ServiceState service, List<Node> nodes) {
         var alive = service.tasks().stream()
-                .filter(task -> task.alive() && task.staying())
+                .filter(task -> task.alive() && task.occupiesSlot())
                 .toList();
         return alive.stream()
                 .allMatch(task -> task.phase() != Phase.RUNNING

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 /**
  * The transaction that a tick is building: the resulting state, the modified objects, and the timers for later ticks.
  */
-final class Draft {
+final class TickDraft {
     private final ClusterState before;
     private final Observed observed;
     private final Ids ids;
@@ -52,7 +52,7 @@ final class Draft {
     private boolean needsAnotherSweep;
     private Optional<Boolean> allNodesKeepTasks = Optional.empty();
 
-    Draft(ClusterState state, Observed observed, Ids ids, TickWork work) {
+    TickDraft(ClusterState state, Observed observed, Ids ids, TickWork work) {
         this.before = state;
         this.state = state;
         this.observed = observed;
@@ -82,7 +82,7 @@ final class Draft {
 
     /** The wall-clock time of a schedule's first run after the given one. */
     Optional<Instant> nextRun(Schedule schedule, Instant after) {
-        return observed.timetable().next(schedule, after);
+        return observed.cronEvaluator().next(schedule, after);
     }
 
     /** The revision that this draft will have as a transaction. */
@@ -173,8 +173,8 @@ final class Draft {
         if (isExhausted()) {
             return List.of();
         }
-        var services = new ArrayList<Service>(work.awake().size());
-        for (var id : work.awake()) {
+        var services = new ArrayList<Service>(work.dirtyServices().size());
+        for (var id : work.dirtyServices()) {
             state.services().get(id).ifPresent(services::add);
         }
         return services;
@@ -239,7 +239,7 @@ final class Draft {
     }
 
     boolean outOfSync(NodeId node) {
-        return before.nodes().get(node).filter(Node::behind).isPresent();
+        return before.nodes().get(node).filter(Node::isOutOfSync).isPresent();
     }
 
     Revision appliedRevision() {
@@ -255,7 +255,7 @@ final class Draft {
     }
 
     boolean put(List<Change> changes) {
-        int addedCharacters = changes.stream().mapToInt(Draft::characters).sum();
+        int addedCharacters = changes.stream().mapToInt(TickDraft::characters).sum();
         boolean tooLong = characters + addedCharacters > Limits.CHARACTERS_PER_TICK;
         // A batch that exceeds a limit by itself gets a tick of its own. Otherwise it would never be applied.
         if (edits.size() > 0 && (tooLong || edits.size() + changes.size() > Limits.CHANGES_PER_TICK)) {

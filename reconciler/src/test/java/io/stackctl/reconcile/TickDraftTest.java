@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class DraftTest {
+class TickDraftTest {
     private static Task failed(int replica, String error) {
         return Tasks.task(replica, "n1", Phase.FAILED)
                 .reporting(new Status(
@@ -55,8 +55,8 @@ class DraftTest {
         assertThat(next.changes()).hasSameSizeAs(batch);
     }
 
-    private static Draft emptyDraft() {
+    private static TickDraft emptyDraft() {
         var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
-        return new Draft(ClusterState.EMPTY, observed, () -> "id", TickWork.everything(ClusterState.EMPTY));
+        return new TickDraft(ClusterState.EMPTY, observed, () -> "id", TickWork.everything(ClusterState.EMPTY));
     }
 }
