@@ -35,6 +35,7 @@
     <simulation.seeds>1000</simulation.seeds>
     <it.plain.skip>${maven.test.skip}</it.plain.skip>
     <it.engines.skip>true</it.engines.skip>
+    <it.pairs.skip>${it.engines.skip}</it.pairs.skip>
     <it.options/>
     <it.threads>2</it.threads>
     <it.concurrent>-XX:TieredStopAtLevel=1 -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.default=concurrent -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=${it.threads} -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=${it.threads}</it.concurrent>
@@ -83,7 +84,7 @@
             <id>on-engines</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <skip>${it.engines.skip}</skip>
+              <skip>${it.pairs.skip}</skip>
               <groups>(${it.groups}) &amp; !exclusive &amp; !shared-lab</groups>
               <jvm>${project.basedir}/isolated/bin/java</jvm>
               <forkCount>2</forkCount>
@@ -135,6 +136,7 @@
       <id>smoke</id>
       <properties>
         <it.groups>smoke</it.groups>
+        <it.pairs.skip>true</it.pairs.skip>
         <it.plain.skip>true</it.plain.skip>
         <it.engines.skip>false</it.engines.skip>
         <it.options>-XX:TieredStopAtLevel=1</it.options>
