@@ -24,6 +24,7 @@
     <revision>1.1.0</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <maven.build.timestamp.format>yyyyMMdd-HHmmss-SSS</maven.build.timestamp.format>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
     <archunit.version>1.5.0</archunit.version>
@@ -202,6 +203,8 @@
           <version>3.6.1</version>
           <configuration>
             <includes><include>**/*Test.java</include></includes>
+            <!-- Failsafe adds to an existing summary, so a failure in one run would also fail all later runs. -->
+            <summaryFile>${project.build.directory}/failsafe-reports/summary-${maven.build.timestamp}.xml</summaryFile>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <reportsDirectory>${project.build.directory}/${stackctl.test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
