@@ -41,9 +41,12 @@ class SimulationTest {
         assertThat(failures.keySet())
                 .as("failing seeds, each replays with -Dsimulation.seed=N")
                 .isEmpty();
-        if (Long.getLong("simulation.seed") == null && Long.getLong("simulation.seeds", 20_000) >= 1_000) {
+        long seedCount = seeds(20_000).count();
+        if (seedCount >= 1_000) {
+            // The rarest fault occurs about six times in 1,000 seeds.
+            long expected = Math.min(20, seedCount / 500);
             for (var fault : Fault.values()) {
-                assertThat(coverage.of(fault)).as("occurrences of %s", fault).isGreaterThan(20);
+                assertThat(coverage.of(fault)).as("occurrences of %s", fault).isGreaterThan(expected);
             }
         }
     }
