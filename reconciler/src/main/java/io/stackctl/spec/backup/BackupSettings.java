@@ -27,7 +27,7 @@ public record BackupSettings(Optional<PolicyLabel> dump, SortedMap<String, Polic
     }
 
     public Optional<PolicyLabel> labelOf(MountSpec.Volume mount) {
-        return mount.name().map(volumes::get);
+        return mount.name().map(name -> volumes.get(name));
     }
 
     public boolean hasLabels() {
