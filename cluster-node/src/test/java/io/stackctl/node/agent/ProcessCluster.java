@@ -88,6 +88,7 @@ public final class ProcessCluster implements AutoCloseable {
                         Optional.empty()),
                 LIMIT);
         bench = new WorkerFixture(directory.resolve("secrets"));
+        bench.engine.mapRootToCurrentUser();
         this.directory = directory;
         agent = startAgent();
         awaitNode(Node.State.READY);
