@@ -56,6 +56,7 @@ class ReleasedNodesTest {
             var data = Files.createDirectory(host.directory().resolve("data"));
             var archive = RELEASED.resolve(commit).resolve("node.tar.gz");
             Commands.require(List.of("tar", "-xzf", archive.toString(), "-C", data.toString()));
+            markVolumesAsOriginal(node, data);
             try {
                 node.startDaemon();
                 node.awaitDaemon();
@@ -76,6 +77,16 @@ class ReleasedNodesTest {
                 }
             } finally {
                 cluster.keepLogs("released-" + commit);
+            }
+        }
+    }
+
+    /** Since 1.0.0, a node leaves a marker in each volume that it uses, and starts no task on a volume without it. */
+    private static void markVolumesAsOriginal(Member node, Path data) throws IOException {
+        var engine = node.host().engine().client();
+        for (var volume : engine.listVolumesCmd().exec().getVolumes()) {
+            if (Files.exists(data.resolve("agent/volumes/" + volume.getName()))) {
+                Files.createFile(Path.of(volume.getMountpoint()).resolveSibling("stackctl-used"));
             }
         }
     }
