@@ -2,6 +2,7 @@ package io.stackctl.node.limits;
 
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class FairLimit {
     private static final int SHARES = 8;
+    private static final int CLIENT_SHARES = 4;
 
     private static final Comparator<Permit> ORDER = Comparator.<Permit, Priority>comparing(permit -> permit.priority)
             .thenComparingLong(permit -> permit.number);
@@ -38,6 +40,8 @@ public final class FairLimit {
 
     /** The stack that was served longest ago comes first. */
     private final SequencedMap<String, Queue<Permit>> waiting = new LinkedHashMap<>();
+
+    private final Map<InetAddress, Integer> heldByClient = new HashMap<>();
 
     private int total;
     private long issued;
@@ -58,6 +62,7 @@ public final class FairLimit {
         private final Priority priority;
         private final long number = issued++;
         private final CountDownLatch granted = new CountDownLatch(1);
+        private Optional<InetAddress> client = Optional.empty();
         private boolean closed;
 
         private Permit(String stack, Priority priority) {
@@ -79,6 +84,27 @@ public final class FairLimit {
         var permit = new Permit(stack, Priority.NORMAL);
         grant(permit);
         return Optional.of(permit);
+    }
+
+    /** Like {@link #tryAcquire(String)}, but also keeps one client from starving the other clients of its stack. */
+    public synchronized Optional<Permit> tryAcquire(String stack, InetAddress client) {
+        if (!admits(stack) && !admitsFromReserve(client)) {
+            return Optional.empty();
+        }
+        var permit = new Permit(stack, Priority.NORMAL);
+        permit.client = Optional.of(client);
+        heldByClient.merge(client, 1, Integer::sum);
+        grant(permit);
+        return Optional.of(permit);
+    }
+
+    /**
+     * Half of the places above the limit are a reserve for clients; the other half stays free for other stacks. A client
+     * gets only a fraction of what is left, so that several busy clients still leave room for a quiet one.
+     */
+    private boolean admitsFromReserve(InetAddress client) {
+        int left = limit + limit / 2 - total;
+        return heldByClient.getOrDefault(client, 0) * CLIENT_SHARES < left;
     }
 
     public Permit acquire(String stack) throws InterruptedException {
@@ -134,6 +160,8 @@ public final class FairLimit {
             return;
         }
         total--;
+        permit.client.ifPresent(
+                client -> heldByClient.computeIfPresent(client, (_, count) -> count == 1 ? null : count - 1));
         held.computeIfPresent(permit.stack, (_, count) -> count == 1 ? null : count - 1);
         dispatch();
     }

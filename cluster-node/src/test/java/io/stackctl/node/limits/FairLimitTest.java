@@ -2,7 +2,10 @@ package io.stackctl.node.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -83,6 +86,26 @@ class FairLimitTest {
         assertThat(normal).isNotDone();
         permit.close();
         normal.get();
+    }
+
+    @Test
+    void busyClientsLeaveRoomForTheirOwnStackAndForOthers() {
+        var limit = new FairLimit(256);
+        for (int busy = 1; busy <= 10; busy++) {
+            assertThat(takeAll(limit, busy)).isNotEmpty();
+        }
+        var quiet = takeAll(limit, 99);
+        quiet.forEach(FairLimit.Permit::close);
+
+        assertThat(takeAll(limit, 99)).hasSameSizeAs(quiet).hasSizeGreaterThan(1);
+        assertThat(take(limit, "blog")).isEqualTo(32);
+    }
+
+    private static List<FairLimit.Permit> takeAll(FairLimit limit, int client) {
+        return Stream.generate(() -> limit.tryAcquire("shop", InetAddress.ofLiteral("127.0.0." + client)))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow)
+                .toList();
     }
 
     @Test

@@ -6,11 +6,11 @@ import java.time.Duration;
 public final class DnsLimits {
     private DnsLimits() {}
 
-    /** Maximum concurrent queries to upstream resolvers. Further queries get SERVFAIL immediately. Shared fairly between stacks. */
+    /** Maximum concurrent queries to upstream resolvers. Further queries get SERVFAIL immediately. Shared fairly between stacks and tasks. */
     public static final int MAX_QUERIES_IN_FLIGHT = 256;
 
     /**
-     * Maximum open TCP connections, shared fairly between stacks. Further connections are closed. A lookup of a large
+     * Maximum open TCP connections, shared fairly between stacks and tasks. Further connections are closed. A lookup of a large
      * service needs TCP, and all its tasks may look each other up at once.
      */
     public static final int MAX_CONNECTIONS = 512;

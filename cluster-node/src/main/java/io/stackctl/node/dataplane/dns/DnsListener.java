@@ -100,7 +100,7 @@ final class DnsListener {
         @Override
         public void channelActive(ChannelHandlerContext context) {
             var permit = context.channel().remoteAddress() instanceof InetSocketAddress client
-                    ? limit.tryAcquire(responder.fairShareKey(client.getAddress()))
+                    ? limit.tryAcquire(responder.fairShareKey(client.getAddress()), client.getAddress())
                     : Optional.<FairLimit.Permit>empty();
             if (permit.isEmpty()) {
                 var _ = context.close();

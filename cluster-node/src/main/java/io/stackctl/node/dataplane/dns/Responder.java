@@ -77,6 +77,7 @@ final class Responder {
                 // A UDP client is told to retry over TCP, so fetching the complete response for it would be wasted.
                 upstream.forward(
                         resolver.fairShareKey(client),
+                        client,
                         query,
                         resolver.externalDns(client),
                         tcp,

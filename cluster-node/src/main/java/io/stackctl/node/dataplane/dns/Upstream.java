@@ -56,6 +56,7 @@ final class Upstream {
      */
     void forward(
             String stack,
+            InetAddress client,
             Query query,
             ExternalDns externalDns,
             boolean retryOverTcp,
@@ -66,7 +67,7 @@ final class Upstream {
             response.accept(Messages.empty(query, errorCode(externalDns)));
             return;
         }
-        var permit = inFlight.tryAcquire(stack);
+        var permit = inFlight.tryAcquire(stack, client);
         if (permit.isEmpty()) {
             response.accept(Messages.empty(query, ResponseCode.SERVER_FAILURE));
             return;

@@ -395,6 +395,28 @@ final class DnsServerTest {
     }
 
     @Test
+    void oneTasksSlowQueriesDoNotFailThoseOfAnotherTaskInItsStack() throws Exception {
+        restart(Duration.ofMinutes(5), 2);
+        server.use(new DnsTable(
+                Map.of(
+                        SHOP_CLIENT,
+                                new Client(List.of(), Optional.of("shop"), new ExternalDns.Servers(List.of(FIRST))),
+                        BLOG_CLIENT,
+                                new Client(List.of(), Optional.of("shop"), new ExternalDns.Servers(List.of(SECOND)))),
+                Map.of()));
+        try (var silent = FakeResolver.silent(upstream(FIRST));
+                var _ = FakeResolver.saying(upstream(SECOND), "2.2.2.2");
+                DatagramSocket waiting = from(SHOP_CLIENT).open()) {
+            for (int id = 1; id <= 2; id++) {
+                DnsClient.send(waiting, DnsClient.query(id, "slow.example.", DnsRecordType.A, 0));
+                assertThat(silent.requested().take()).isNotEmpty();
+            }
+            assertThat(from(BLOG_CLIENT).query("example.org.", DnsRecordType.A).values())
+                    .containsExactly("2.2.2.2");
+        }
+    }
+
+    @Test
     void aContainerQueriesTheServersOfItsServiceOrNothing() throws IOException {
         server.use(new DnsTable(
                 Map.of(
