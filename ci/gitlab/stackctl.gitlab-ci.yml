@@ -13,11 +13,12 @@
 #     --event merge_request_event --workflow .gitlab-ci.yml
 
 variables:
+  # If the default is missing, compose.yaml, compose.yml or docker-compose.yaml is used.
   # With --project in STACKCTL_OPTIONS, an empty value finds the files as Compose does. The client image cannot build images.
   STACKCTL_COMPOSE_FILES: docker-compose.yml
   STACKCTL_RULE: ""
   STACKCTL_OPTIONS: ""
-  STACKCTL_DEPLOY_OPTIONS: --on-failure rollback --timeout 15m
+  STACKCTL_DEPLOY_OPTIONS: --strict-images --on-failure rollback --timeout 15m
 
 .stackctl:
   image: $STACKCTL_IMAGE
@@ -28,6 +29,12 @@ variables:
     # Outside the project directory, so that the certificate cannot end up in a cache or an artifact.
     - export STACKCTL_CERTIFICATE="$(mktemp -d)/job.pem"
     - stackctl swarm trust login --rule "$STACKCTL_RULE"
+    - |
+      if [ "$STACKCTL_COMPOSE_FILES" = docker-compose.yml ]; then
+        for file in docker-compose.yml compose.yaml compose.yml docker-compose.yaml; do
+          if [ -e "$file" ]; then STACKCTL_COMPOSE_FILES=$file; break; fi
+        done
+      fi
     - stackctl diff ${STACKCTL_COMPOSE_FILES:+-c "$STACKCTL_COMPOSE_FILES"} -o markdown $STACKCTL_OPTIONS -- "$STACKCTL_STACK" > stackctl-plan.md
 
 stackctl-diff:

@@ -12,7 +12,7 @@ inputs:
     description: Name of the stack
     required: true
   compose-files:
-    description: Compose files, separated by commas. With --project in the options, an empty value finds them as Compose does
+    description: Compose files, separated by commas. If the default is missing, compose.yaml, compose.yml or docker-compose.yaml is used. With --project in the options, an empty value finds them as Compose does
     default: docker-compose.yml
   command:
     description: diff or deploy. The default is diff for pull requests and merge queues, and deploy for other events
@@ -25,7 +25,7 @@ inputs:
     default: ""
   deploy-options:
     description: Options for deploy only, separated by spaces
-    default: --on-failure rollback --timeout 15m
+    default: --strict-images --on-failure rollback --timeout 15m
   client-url:
     description: URL of stackctl-client-VERSION-linux-ARCH.tar.gz. Without it, stackctl must be on the PATH
     default: ""

@@ -35,6 +35,12 @@ fi
 
 stackctl swarm trust login --rule "$INPUT_RULE" || failed Login $?
 
+if [ "$INPUT_COMPOSE_FILES" = docker-compose.yml ]; then
+  for file in docker-compose.yml compose.yaml compose.yml docker-compose.yaml; do
+    if [ -e "$file" ]; then INPUT_COMPOSE_FILES=$file; break; fi
+  done
+fi
+
 # Without files, --project finds compose.yaml and its override file.
 set --
 [ -z "$INPUT_COMPOSE_FILES" ] || set -- -c "$INPUT_COMPOSE_FILES"

@@ -41,7 +41,7 @@ class PipelineTemplatesTest {
                         + (provider.equals("github") ? ".github/workflows/deploy.yml" : ".gitlab-ci.yml"))
                 .split(" ", -1));
         digest = manager.good("swarm", "ca", "--digest");
-        Files.writeString(root.resolve("docker-compose.yml"), COMPOSE);
+        Files.writeString(root.resolve("compose.yaml"), COMPOSE);
     }
 
     private void assertExit(int code, Map<String, String> variables, String script) throws Exception {
@@ -171,7 +171,7 @@ class PipelineTemplatesTest {
                     OFFLINE + " --project",
                     "STACKCTL_ID_TOKEN",
                     issuer.sign(issuer.gitlab(audience))));
-            Files.writeString(root.resolve("docker-compose.override.yml"), "services: {extra: {image: 'nginx:1'}}");
+            Files.writeString(root.resolve("compose.override.yaml"), "services: {extra: {image: 'nginx:1'}}");
             assertExit(
                     0,
                     variables,

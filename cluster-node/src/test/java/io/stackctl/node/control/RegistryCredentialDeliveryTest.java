@@ -24,6 +24,8 @@ import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.ResolveImageMessage;
+import io.stackctl.wire.proto.ServiceOptionsMessage;
+import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,6 +42,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Follows registry credentials from a client through the cluster state to a node's engine. */
 class RegistryCredentialDeliveryTest {
@@ -74,7 +78,7 @@ class RegistryCredentialDeliveryTest {
 
     private Optional<RegistryImage> digest(String image, Optional<RegistryLogin> with) throws RuntimeFailure {
         requested.put(image, with);
-        if (!with.equals(Optional.of(login))) {
+        if (!with.equals(Optional.of(login)) && !with.equals(Optional.of(login("another")))) {
             throw new RuntimeFailure(RuntimeFailure.Kind.LOGIN, "no basic auth credentials");
         }
         return Optional.empty();
@@ -165,6 +169,63 @@ class RegistryCredentialDeliveryTest {
 
         assertThat(deploy(APP, Optional.of(login)).getChanged()).isFalse();
         running(APP);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESOLVE_IMAGE_ALWAYS", "RESOLVE_IMAGE_NEVER"})
+    void aRejectedLoginDoesNotReplaceTheStoredOne(ResolveImageMessage resolve) {
+        deploy(APP, Optional.of(login));
+        var stored = cluster.state().logins().values().toList();
+
+        var reply = ControlGrpc.newBlockingStub(channel)
+                .deploy(request(APP_2)
+                        .setResolveImage(resolve)
+                        .addRegistryAuth(
+                                Pairs.message(REGISTRY, login("outdated").encoded()))
+                        .build());
+
+        assertThat(cluster.state().logins().values().toList()).isEqualTo(stored);
+        assertThat(reply.getWarningsList())
+                .singleElement()
+                .asString()
+                .contains("keeps its stored credentials", "docker login");
+        running(APP_2);
+    }
+
+    @Test
+    void aServiceUpdateWithARejectedLoginKeepsTheStoredOne() {
+        deploy(APP, Optional.of(login));
+        var stored = cluster.state().logins().values().toList();
+        var service = cluster.state().services().values().findFirst().orElseThrow();
+
+        var reply = ControlGrpc.newBlockingStub(channel)
+                .updateService(UpdateServiceRequest.newBuilder()
+                        .setRequestId(UUID.randomUUID().toString())
+                        .setServiceId(service.id().value())
+                        .setVersion(service.version().value())
+                        .setSpec(SpecCodec.toMessage(cluster.state().spec(service)))
+                        .setOptions(ServiceOptionsMessage.newBuilder()
+                                .addRegistryAuth(Pairs.message(
+                                        REGISTRY, login("outdated").encoded())))
+                        .build());
+
+        assertThat(cluster.state().logins().values().toList()).isEqualTo(stored);
+        assertThat(reply.getWarningsList()).anyMatch(warning -> warning.contains("keeps its stored credentials"));
+    }
+
+    @Test
+    void aStrictDeployIsRefusedUntilItsTagCanBeResolved() {
+        var control = ControlGrpc.newBlockingStub(channel);
+        var request = request(APP).setStrictImages(true);
+
+        assertThatThrownBy(() -> control.deploy(request.build()))
+                .hasMessageContainingAll("--strict-images", APP, "--with-registry-auth");
+        assertThat(cluster.state().services().values()).isEmpty();
+
+        assertThat(control.deploy(request.addRegistryAuth(Pairs.message(REGISTRY, login.encoded()))
+                                .build())
+                        .getChanged())
+                .isTrue();
     }
 
     @Test

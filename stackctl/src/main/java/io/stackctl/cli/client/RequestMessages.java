@@ -48,6 +48,7 @@ final class RequestMessages {
                 .setOnFailure(StackCodec.toMessage(deploy.settings().onFailure()))
                 .setKeep(deploy.settings().revisionsToKeep())
                 .setInheritsPorts(deploy.settings().inheritsPorts())
+                .setStrictImages(deploy.settings().strictImages())
                 .setRenewAnonymousVolumes(deploy.settings().renewAnonymousVolumes())
                 .addAllRegistryAuth(Pairs.toMessages(deploy.registryAuth()));
         deploy.settings()

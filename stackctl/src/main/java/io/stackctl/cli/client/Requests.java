@@ -102,6 +102,7 @@ public final class Requests {
      * @param renewAnonymousVolumes whether services that normally reuse their anonymous volumes across tasks get new
      *     ones
      * @param timeout how long the client waits for the deploy; empty if it does not wait, or waits indefinitely
+     * @param strictImages whether a tag that cannot be resolved is an error
      */
     public record DeploySettings(
             String plan,
@@ -110,23 +111,37 @@ public final class Requests {
             Optional<CanarySize> canary,
             boolean inheritsPorts,
             boolean renewAnonymousVolumes,
-            Optional<Duration> timeout) {
+            Optional<Duration> timeout,
+            boolean strictImages) {
         public DeploySettings(
                 String plan,
                 Optional<StackRevision.OnFailure> onFailure,
                 int revisionsToKeep,
                 Optional<CanarySize> canary,
                 boolean inheritsPorts) {
-            this(plan, onFailure, revisionsToKeep, canary, inheritsPorts, false, Optional.empty());
+            this(plan, onFailure, revisionsToKeep, canary, inheritsPorts, false, Optional.empty(), false);
         }
 
         public DeploySettings renewingAnonymousVolumes(boolean renew) {
-            return new DeploySettings(plan, onFailure, revisionsToKeep, canary, inheritsPorts, renew, timeout);
+            return new DeploySettings(
+                    plan, onFailure, revisionsToKeep, canary, inheritsPorts, renew, timeout, strictImages);
+        }
+
+        public DeploySettings withStrictImages(boolean strict) {
+            return new DeploySettings(
+                    plan, onFailure, revisionsToKeep, canary, inheritsPorts, renewAnonymousVolumes, timeout, strict);
         }
 
         public DeploySettings withTimeout(Optional<Duration> limit) {
             return new DeploySettings(
-                    plan, onFailure, revisionsToKeep, canary, inheritsPorts, renewAnonymousVolumes, limit);
+                    plan,
+                    onFailure,
+                    revisionsToKeep,
+                    canary,
+                    inheritsPorts,
+                    renewAnonymousVolumes,
+                    limit,
+                    strictImages);
         }
 
         public DeploySettings(

@@ -60,6 +60,9 @@ public final class StackInput {
             description = "Query the registry to resolve image digests: always, changed or never (default: always)")
     private String resolveImage = "always";
 
+    @Option(names = "--strict-images", description = "Fail, and change nothing, if the registry cannot resolve a tag")
+    private boolean strictImages;
+
     @Option(names = "--with-registry-auth", description = "Send registry authentication details to the nodes")
     private boolean registryAuth;
 
@@ -139,7 +142,7 @@ public final class StackInput {
                 message,
                 GitRevision.of(Path.of(files.fileNames().getFirst())),
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
-                settings.renewingAnonymousVolumes(renewAnonymousVolumes));
+                settings.renewingAnonymousVolumes(renewAnonymousVolumes).withStrictImages(strictImages));
     }
 
     /**

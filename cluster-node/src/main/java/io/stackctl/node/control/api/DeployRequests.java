@@ -64,7 +64,7 @@ final class DeployRequests {
 
     static Decoded read(DeployRequest message, ClusterState state, ImageDigests digests) throws DecodeException {
         var vault = new ContentVault(state.settings().contentKey().orElseThrow());
-        var registryCredentials = RequestCredentials.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
+        var sentCredentials = RequestCredentials.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
         var stack = SpecCodec.fromMessage(message.getStack());
         RequestLimits.check(stack, state);
         if (message.getProjectFiles() && state.settings().format() < ArchiveConfigs.FORMAT) {
@@ -85,9 +85,14 @@ final class DeployRequests {
                             .map(state::spec)
                             .toList());
         }
+        var registryCredentials = digests.verify(sentCredentials, stack.services(), state);
         var resolved = digests.resolve(stack, message.getResolveImage(), state, registryCredentials);
-        return new Decoded(
-                new DeployRequests(vault, registryCredentials).request(message, resolved.spec()), resolved.unchecked());
+        var unchecked = resolved.unchecked().withWarnings(registryCredentials.warnings());
+        if (message.getStrictImages() && !unchecked.services().isEmpty()) {
+            throw new DecodeException(
+                    "--strict-images requires a digest for every image: " + String.join("; ", unchecked.warnings()));
+        }
+        return new Decoded(new DeployRequests(vault, registryCredentials).request(message, resolved.spec()), unchecked);
     }
 
     /**

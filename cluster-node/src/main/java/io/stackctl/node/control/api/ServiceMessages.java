@@ -43,7 +43,8 @@ final class ServiceMessages {
             throws DecodeException {
         var registryCredentials = RequestCredentials.of(
                 state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
-        var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, registryCredentials);
+        var resolved =
+                resolve(decode(message.getSpec(), state), message.getOptions(), state, digests, registryCredentials);
         var request = new ServiceRequests.Create(
                 new RequestId(message.getRequestId()),
                 resolved.spec(),
@@ -54,9 +55,11 @@ final class ServiceMessages {
 
     static Decoded<ServiceRequests.Update> read(UpdateServiceRequest message, ClusterState state, ImageDigests digests)
             throws DecodeException {
-        var registryCredentials = RequestCredentials.of(
+        var sentCredentials = RequestCredentials.of(
                 state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
-        var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, registryCredentials);
+        var spec = decode(message.getSpec(), state);
+        var registryCredentials = digests.verify(sentCredentials, List.of(spec), state);
+        var resolved = resolve(spec, message.getOptions(), state, digests, registryCredentials);
         var request = new ServiceRequests.Update(
                 new RequestId(message.getRequestId()),
                 new ServiceId(message.getServiceId()),
@@ -66,24 +69,26 @@ final class ServiceMessages {
                 message.getOptions().getRecordUnchanged(),
                 message.getOptions().getAllowPending(),
                 registryCredentials.encryptedCredentials(List.of(resolved.spec())));
-        return new Decoded<>(request, resolved.unchecked());
+        return new Decoded<>(request, resolved.unchecked().withWarnings(registryCredentials.warnings()));
     }
 
     static ServiceRequests.Rollback read(RollbackServiceRequest message) {
         return new ServiceRequests.Rollback(new RequestId(message.getRequestId()), message.getNameOrId());
     }
 
-    private static ImageDigests.Resolved<ServiceSpec> resolve(
-            ServiceSpecMessage message,
-            ServiceOptionsMessage options,
-            ClusterState state,
-            ImageDigests digests,
-            RequestCredentials registryCredentials)
-            throws DecodeException {
+    private static ServiceSpec decode(ServiceSpecMessage message, ClusterState state) throws DecodeException {
         var requested = SpecCodec.fromMessage(message);
         RequestLimits.check(List.of(requested), state);
         // Drop the requested image platforms: the manager determines them from the image, which may have changed.
-        var spec = requested.withPlacement(requested.placement().withImagePlatforms(List.of()));
+        return requested.withPlacement(requested.placement().withImagePlatforms(List.of()));
+    }
+
+    private static ImageDigests.Resolved<ServiceSpec> resolve(
+            ServiceSpec spec,
+            ServiceOptionsMessage options,
+            ClusterState state,
+            ImageDigests digests,
+            RequestCredentials registryCredentials) {
         // An update that keeps the image does not switch to a stored image of the same name, unless the client asks to
         // resolve the image.
         boolean sameImage = Lookup.serviceByName(state, spec.name())

@@ -52,6 +52,18 @@ public final class ImageDigests {
         this.registry = registry;
     }
 
+    /** Returns the credentials without those that would replace stored ones although the registry rejects them. */
+    public RequestCredentials verify(RequestCredentials credentials, List<ServiceSpec> services, ClusterState state) {
+        return credentials.verified(
+                registry,
+                services.stream().filter(service -> isPulled(service, state)).toList());
+    }
+
+    private static boolean isPulled(ServiceSpec service, ClusterState state) {
+        return service.container().pull() != PullPolicy.NEVER
+                && ImageCatalog.resolve(state, service).isEmpty();
+    }
+
     public Resolved<StackSpec> resolve(
             StackSpec stack, ResolveImageMessage resolve, ClusterState state, RequestCredentials credentials) {
         var stored = new TreeMap<String, ServiceSpec>();

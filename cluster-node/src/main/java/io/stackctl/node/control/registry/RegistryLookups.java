@@ -11,8 +11,10 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -24,8 +26,9 @@ import java.util.concurrent.TimeoutException;
  * The results of registry lookups, by requested image name.
  *
  * @param failed for each failed lookup, the reason and the remedy
+ * @param denied the failed lookups for which the registry refused access
  */
-record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String, String> failed) {
+record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String, String> failed, Set<String> denied) {
     /** Registry lookups have their own timeout; this one covers an engine that ignores it. */
     private static final long WAIT_NANOS =
             RegistryLimits.RESPONSE_TIMEOUT.plusSeconds(1).toNanos();
@@ -46,6 +49,7 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
         }
         var found = new TreeMap<String, RegistryImage>();
         var failed = new TreeMap<String, String>();
+        var denied = new TreeSet<String>();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             var pending = new TreeMap<String, Future<Optional<RegistryImage>>>();
             queries.forEach((image, login) -> {
@@ -60,11 +64,14 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
                     boolean credentialsSent =
                             queries.getOrDefault(image, Optional.empty()).isPresent();
                     failed.put(image, reason(image, failure, credentialsSent));
+                    if (failure.kind() == RuntimeFailure.Kind.LOGIN) {
+                        denied.add(image);
+                    }
                 }
             });
             executor.shutdownNow();
         }
-        return new RegistryLookups(found, failed);
+        return new RegistryLookups(found, failed, Set.copyOf(denied));
     }
 
     private static String reason(String image, RuntimeFailure failure, boolean credentialsSent) {

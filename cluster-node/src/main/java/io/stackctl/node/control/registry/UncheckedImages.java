@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Images whose current digest could not be obtained from their registry. They must not be reported as unchanged.
@@ -44,6 +45,11 @@ public record UncheckedImages(List<String> services, List<String> warnings, Sort
                     "cannot resolve the digest of image " + image + " for " + formatServices(names) + ": " + reason);
         });
         return new UncheckedImages(services, warnings, errors);
+    }
+
+    public UncheckedImages withWarnings(List<String> more) {
+        return new UncheckedImages(
+                services, Stream.concat(more.stream(), warnings.stream()).toList(), errors);
     }
 
     private static String formatServices(List<String> services) {
