@@ -21,7 +21,7 @@ import java.util.Optional;
  * which resolves an earlier problem.
  */
 final class DeployProblems {
-    private static final String KIND = "deploy-failed";
+    private static final ProblemKind KIND = ProblemKind.DEPLOY_FAILED;
 
     private final ClusterState state;
     private final Problems found;
@@ -82,7 +82,10 @@ final class DeployProblems {
 
     private void report(Release release, long failedRevision, String message) {
         Stack stack = release.stack();
-        found.add(KIND, stack.id().value(), failedRevision, stack.name(), stack.name(), message);
+        var remedy = Remedy.of("correct the cause, and deploy a new revision");
+        found.add(new Problem(
+                        KIND, stack.id().value(), Problem.Severity.WARNING, stack.name(), stack.name(), message, remedy)
+                .withOccurrence(failedRevision));
     }
 
     private void checkService(Service service) {
@@ -102,13 +105,15 @@ final class DeployProblems {
         boolean changedAlone =
                 revision.isEmpty() || service.updatedAt().isAfter(revision.get().at());
         if ((changedAlone && hasFailed(service)) || isFailedProjectRestart(service)) {
-            found.add(
-                    KIND,
-                    id,
-                    service.updatedAt().toEpochMilli(),
-                    service.name(),
-                    OwningStack.of(state, service),
-                    describeFailure(service));
+            found.add(new Problem(
+                            KIND,
+                            id,
+                            Problem.Severity.WARNING,
+                            service.name(),
+                            OwningStack.of(state, service),
+                            describeFailure(service),
+                            Remedy.of("correct the cause, and update the service again"))
+                    .withOccurrence(service.updatedAt().toEpochMilli()));
             return;
         }
         boolean rolloutEnded = service.progress() instanceof Progress.RolledBack;
@@ -165,7 +170,7 @@ final class DeployProblems {
         for (Service service : services) {
             for (Task task : state.tasks().of(service.id())) {
                 if (task.id().value().equals(taskId.get()) && task.phase().failure()) {
-                    return " (" + TaskFailureCause.of(task) + ")";
+                    return " (" + TaskFailureCause.withoutProbeOutput(task) + ")";
                 }
             }
         }

@@ -29,7 +29,7 @@ public final class NotificationQueue {
                 open.put(problem.key(), problem);
             }
         }
-        for (var problem : problems.active()) {
+        for (var problem : problems.forWebhooks()) {
             var known = open.get(problem.key());
             boolean begins = known == null
                     ? open.size() < ProblemLimits.MAX_OPEN_PROBLEMS

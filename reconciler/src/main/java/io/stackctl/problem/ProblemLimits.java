@@ -10,6 +10,12 @@ public final class ProblemLimits {
     /** How long a task must run after repeated crashes until its service counts as healthy again. */
     public static final Duration RECOVERY_PERIOD = Duration.ofMinutes(1);
 
+    /** How long a replica may be unavailable until that is a problem. */
+    static final Duration OUTAGE_GRACE = Duration.ofMinutes(1);
+
+    /** The same during a rollout, for a task that is pulling its image, starting, or waiting for a dependency. */
+    static final Duration ROLLOUT_GRACE = Duration.ofMinutes(5);
+
     static final int MAX_MESSAGE_LENGTH = 500;
     static final int MAX_SUBJECT_LENGTH = 100;
 

@@ -1,124 +1,130 @@
 package io.stackctl.problem;
 
-import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.LocalVolume;
-import io.stackctl.cluster.Node;
-import io.stackctl.cluster.reason.TaskError;
-import io.stackctl.storage.SharedStorage;
-import io.stackctl.template.TerminalText;
+import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.OwningStack;
+import io.stackctl.cluster.Quarantine;
+import io.stackctl.cluster.Workload;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The problems of a cluster, as a pure function of its state. To add a kind, add a source to {@link #of} and a row to
- * the table in docs/notifications.md.
+ * The problems of a cluster, as a pure function of its state. Webhooks, {@code doctor}, the dashboard and metrics all
+ * show this list. To add a problem, add a {@link ProblemKind}, a source here, and a row to docs/notifications.md.
  *
  * <p>A problem begins and ends at different thresholds, so that it does not flap. Between the two thresholds it is
- * <em>unresolved</em>: it triggers no new notification, but if it was already reported, it stays open.
+ * <em>unresolved</em>: it is not listed, but if a webhook was notified of it, it stays open there.
  */
 public final class Problems {
-    private final List<ClusterProblem> active = new ArrayList<>();
+    private final int format;
+    private final List<Problem> active = new ArrayList<>();
     private final SortedSet<String> unresolved = new TreeSet<>();
+    private final SortedSet<String> adminOnly = new TreeSet<>();
+    private final SortedSet<ProblemKind> undecided = new TreeSet<>();
 
-    Problems() {}
+    Problems(int format) {
+        this.format = format;
+    }
 
-    /** {@code now} is the leader's monotonic time, on which the times in the state are based. */
     public static Problems of(ClusterState state, Instant now) {
-        var found = new Problems();
-        state.nodes().forEach(found::addNode);
-        DeployProblems.find(state, found);
-        TaskProblems.find(state, now, found);
-        state.backupStatuses().forEach(status -> found.addBackup(status, now));
-        found.addVolumeConflicts(state);
+        return of(state, now, now, new HealthyServices());
+    }
+
+    /** {@code now} is the leader's monotonic time, which tasks and nodes use. Backup schedules use {@code wallTime}. */
+    public static Problems of(ClusterState state, Instant now, Instant wallTime, HealthyServices cache) {
+        Problems found = ofListedObjects(state, now, wallTime, cache);
+        VolumeProblems.find(state, found);
         return found;
     }
 
-    /** The problems that are a reason to notify. Node problems come first, because they often cause the others. */
-    public List<ClusterProblem> active() {
+    /**
+     * Runs the sources that need only nodes, stacks, services, tasks and backup statuses. A client can list those if the
+     * managers are too old to list their problems.
+     */
+    public static Problems ofListedObjects(ClusterState state, Instant now, Instant wallTime, HealthyServices cache) {
+        var found = new Problems(state.settings().format());
+        NodeProblems.find(state, found);
+        state.quarantines().forEach(quarantine -> found.addQuarantine(state, quarantine));
+        DeployProblems.find(state, found);
+        cache.checkOthers(state, service -> {
+            int before = found.unresolved.size();
+            VolumeProblems.findWaits(state, service, found);
+            TaskProblems.find(state, now, service, found);
+            return found.unresolved.size() == before;
+        });
+        BackupProblems.find(state, wallTime, found);
+        return found;
+    }
+
+    /** The current problems. Node problems come first, because they often cause the others. */
+    public List<Problem> active() {
         return Collections.unmodifiableList(active);
+    }
+
+    /** The problems of the nodes, and of the stacks that the grant covers. */
+    public List<Problem> visibleTo(Grant grant) {
+        return active.stream().filter(problem -> isVisible(problem, grant)).toList();
+    }
+
+    private boolean isVisible(Problem problem, Grant grant) {
+        if (adminOnly.contains(problem.key())) {
+            return grant.isAdmin();
+        }
+        return problem.kind().category() == ProblemKind.Category.NODE || grant.covers(problem.stack());
+    }
+
+    /** Omits the kinds that some manager does not detect yet: as the next leader, it would announce their end. */
+    List<ClusterProblem> forWebhooks() {
+        return active.stream()
+                .filter(problem -> problem.kind().isKnownAt(format))
+                .map(Problem::forWebhook)
+                .toList();
+    }
+
+    /** Keeps the problems open that a new leader clears, and needs some time to detect again. */
+    public void awaitRediscovery() {
+        undecided.add(ProblemKind.QUARANTINED);
+        undecided.add(ProblemKind.NODE_OUT_OF_SYNC);
     }
 
     /** Whether a problem that has begun is over. */
     public boolean ended(ClusterProblem problem) {
-        return !unresolved.contains(problem.key());
+        return !unresolved.contains(problem.key()) && !undecided.contains(ProblemKind.ofLabel(problem.kind()));
     }
 
-    private void addBackup(BackupStatus status, Instant now) {
-        var name = status.subject().name();
-        status.problem(now)
-                .ifPresent(problem -> add(
-                        "backup",
-                        status.key(),
-                        0,
-                        name.isEmpty() ? status.repository() : name,
-                        status.stack(),
-                        problem));
+    private void addQuarantine(ClusterState state, Quarantine quarantine) {
+        String stack = switch (quarantine.workload()) {
+            case Workload.OfStack _ -> quarantine.name();
+            case Workload.OfService(var id) -> OwningStack.of(state, id).orElse("");
+        };
+        add(new Problem(
+                        ProblemKind.QUARANTINED,
+                        quarantine.workload().key(),
+                        Problem.Severity.CRITICAL,
+                        quarantine.name(),
+                        stack,
+                        quarantine.reason(),
+                        Remedy.of(quarantine.remedy()))
+                .withSince(quarantine.since()));
     }
 
-    private void addVolumeConflicts(ClusterState state) {
-        var sharedStorage = new SharedStorage(state);
-        for (LocalVolume volume : state.volumes()) {
-            Optional<String> conflict = sharedStorage.conflict(volume);
-            if (conflict.isPresent()) {
-                add(
-                        "volume-conflict",
-                        volume.name(),
-                        0,
-                        volume.name(),
-                        volume.owner().orElse(""),
-                        conflict.get());
-            }
-        }
+    void add(Problem problem) {
+        unresolved.add(problem.key());
+        active.add(problem);
     }
 
-    private void addNode(Node node) {
-        var id = node.id().value();
-        var name = node.description().hostname().isEmpty()
-                ? id
-                : node.description().hostname();
-        if (node.status().state() == Node.State.DOWN) {
-            add("node-down", id, 0, name, "", node.status().message());
-        } else if (node.status().state() != Node.State.READY) {
-            addUnresolved("node-down", id);
-        }
-        for (var condition : node.conditions()) {
-            add("node-condition", id + "/" + condition.kind().label(), 0, name, "", condition.text());
-        }
+    /** Adds a problem that no other role may see, whichever stacks it has. */
+    void addForAdmins(Problem problem) {
+        adminOnly.add(problem.key());
+        add(problem);
     }
 
-    /** {@code id} distinguishes the problem from others of its kind. */
-    void add(String kind, String id, long occurrence, String subject, String stack, String message) {
-        addUnresolved(kind, id);
-        active.add(new ClusterProblem(
-                kind,
-                key(kind, id),
-                occurrence,
-                line(subject, ProblemLimits.MAX_SUBJECT_LENGTH),
-                line(stack, ProblemLimits.MAX_SUBJECT_LENGTH),
-                // Strip health check output: it can contain anything, including secrets, and notifications leave the
-                // cluster.
-                line(TaskError.redactProbeOutput(message), ProblemLimits.MAX_MESSAGE_LENGTH)));
-    }
-
-    void addUnresolved(String kind, String id) {
-        unresolved.add(key(kind, id));
-    }
-
-    private static String key(String kind, String id) {
-        return kind + "/" + id;
-    }
-
-    private static String line(String text, int length) {
-        var line = TerminalText.singleLine(TaskFailureCause.oneLine(text));
-        return line.codePointCount(0, line.length()) <= length
-                ? line
-                : line.substring(0, line.offsetByCodePoints(0, length - 3)) + "...";
+    void addUnresolved(ProblemKind kind, String id) {
+        unresolved.add(kind.key(id));
     }
 }

@@ -1,6 +1,7 @@
 package io.stackctl.problem;
 
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskError;
 
 /** Describes why a task ended, for the CLI and for notifications. */
 public final class TaskFailureCause {
@@ -14,6 +15,11 @@ public final class TaskFailureCause {
                 .filter(error -> !error.isEmpty())
                 .or(() -> status.exitCode().map(code -> "exit " + code))
                 .orElseGet(() -> oneLine(status.message()));
+    }
+
+    /** Like {@link #of}, but never with a health check's output. */
+    static String withoutProbeOutput(Task task) {
+        return task.status().hasError(TaskError.Unhealthy.class) ? "unhealthy" : of(task);
     }
 
     /** Replaces control characters with spaces. */

@@ -25,8 +25,6 @@ import java.util.function.Predicate;
 
 /** Finds the crash loop or the failed scheduled run of one service. */
 record TaskProblems(ClusterState state, Instant now, Service service, List<Task> tasks) {
-    private static final String CRASH_LOOP = "crash-loop";
-    private static final String JOB_FAILED = "job-failed";
 
     /**
      * Orders a slot's tasks so that the greatest is its current task. A live task ranks above a newer task that failed
@@ -35,19 +33,22 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
     private static final Comparator<Task> CURRENT =
             Comparator.comparing(TaskProblems::fillsSlot).thenComparing(Task::creationOrder);
 
-    static void find(ClusterState state, Instant now, Problems found) {
-        for (Service service : state.services()) {
-            if (!isMonitored(state, service)) {
-                continue;
-            }
-            List<Task> tasks = state.tasks().of(service.id()).values().toList();
-            TaskProblems problems = new TaskProblems(state, now, service, tasks);
-            if (state.spec(service).schedule().isPresent()) {
-                problems.reportFailedRun(found);
-            } else {
-                problems.reportCrashLoop(found);
-            }
+    static void find(ClusterState state, Instant now, Service service, Problems found) {
+        if (!isMonitored(state, service)) {
+            return;
         }
+        List<Task> tasks = state.tasks().of(service.id()).values().toList();
+        TaskProblems problems = new TaskProblems(state, now, service, tasks);
+        if (state.spec(service).schedule().isPresent()) {
+            problems.reportFailedRun(found);
+        } else {
+            problems.reportCrashLoop(found);
+        }
+        ReplicaProblems.find(state, now, service, found);
+    }
+
+    static Remedy inspection(Service service) {
+        return Remedy.run("find the cause with", "service", "ps", "--no-trunc", service.name());
     }
 
     private static boolean isMonitored(ClusterState state, Service service) {
@@ -65,7 +66,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             return;
         }
         // The history may have dropped the failed run, but only a successful run ends the problem.
-        keepOpen(found, JOB_FAILED);
+        keepOpen(found, ProblemKind.JOB_FAILED);
         if (last.isEmpty()) {
             return;
         }
@@ -73,7 +74,10 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
         boolean failedRepeatedly = failed.attempts().consecutive() + 1 >= ProblemLimits.CRASH_LOOP_RESTARTS;
         boolean retrying = tasks.stream().anyMatch(task -> task.slot().equals(failed.slot()) && fillsSlot(task));
         if (failedRepeatedly || !retrying) {
-            add(found, JOB_FAILED, "run " + failed.slot().suffix() + " failed: " + TaskFailureCause.of(failed));
+            add(
+                    found,
+                    ProblemKind.JOB_FAILED,
+                    "run " + failed.slot().suffix() + " failed: " + TaskFailureCause.withoutProbeOutput(failed));
         }
     }
 
@@ -84,11 +88,11 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
         for (Task task : currentTasks.values()) {
             Optional<String> problem = describeProblem(task);
             if (problem.isPresent()) {
-                add(found, CRASH_LOOP, "task " + task.slot().suffix() + " " + problem.get());
+                add(found, ProblemKind.CRASH_LOOP, "task " + task.slot().suffix() + " " + problem.get());
                 return;
             }
             if (isStillRecovering(task) || hasFailedPermanently(task)) {
-                keepOpen(found, CRASH_LOOP);
+                keepOpen(found, ProblemKind.CRASH_LOOP);
             }
         }
     }
@@ -96,8 +100,8 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
     private Optional<String> describeProblem(Task task) {
         if (isCrashLooping(task)) {
             Optional<Task> lastExit = newest(other -> other.slot().equals(task.slot()) && exited(other));
-            String cause =
-                    lastExit.map(last -> ": " + TaskFailureCause.of(last)).orElse("");
+            String cause = lastExit.map(last -> ": " + TaskFailureCause.withoutProbeOutput(last))
+                    .orElse("");
             return Optional.of("was restarted " + task.attempts().consecutive() + " times in a row" + cause);
         }
         if (wasEvicted(task)) {
@@ -105,7 +109,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
         }
         // A failed rollout is reported as a problem of its own.
         if (hasFailedPermanently(task) && Release.failure(service).isEmpty()) {
-            return Optional.of("failed and is not restarted: " + TaskFailureCause.of(task));
+            return Optional.of("failed and is not restarted: " + TaskFailureCause.withoutProbeOutput(task));
         }
         return Optional.empty();
     }
@@ -151,12 +155,19 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
     }
 
     /** Keeps a problem that was reported earlier from being resolved, without raising a new one. */
-    private void keepOpen(Problems found, String kind) {
+    private void keepOpen(Problems found, ProblemKind kind) {
         found.addUnresolved(kind, service.id().value());
     }
 
-    private void add(Problems found, String kind, String message) {
-        found.add(kind, service.id().value(), 0, service.name(), OwningStack.of(state, service), message);
+    private void add(Problems found, ProblemKind kind, String message) {
+        found.add(new Problem(
+                kind,
+                service.id().value(),
+                Problem.Severity.WARNING,
+                service.name(),
+                OwningStack.of(state, service),
+                message,
+                inspection(service)));
     }
 
     private boolean hasRunFor(Task task, Duration time) {

@@ -7,7 +7,6 @@ import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
-import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
@@ -16,6 +15,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
@@ -341,7 +341,7 @@ class BackupScheduleTest {
     private List<String> problems(int minute) {
         return Problems.of(state, at(minute)).active().stream()
                 .filter(problem -> problem.subject().equals("data"))
-                .map(ClusterProblem::message)
+                .map(Problem::message)
                 .toList();
     }
 

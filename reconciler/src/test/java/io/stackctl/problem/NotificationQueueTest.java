@@ -16,9 +16,14 @@ class NotificationQueueTest {
     private int lastId;
 
     private static Problems nodesDown(int count) {
-        var problems = new Problems();
-        IntStream.range(0, count).forEach(node -> problems.add("node-down", "n" + node, 0, "n" + node, "", ""));
+        var problems = new Problems(Webhook.FORMAT);
+        IntStream.range(0, count).forEach(node -> problems.add(problem("n" + node, "")));
         return problems;
+    }
+
+    private static Problem problem(String subject, String message) {
+        return new Problem(
+                ProblemKind.NODE_DOWN, subject, Problem.Severity.CRITICAL, subject, "", message, Remedy.NONE);
     }
 
     private void update(Problems problems) {
@@ -78,14 +83,12 @@ class NotificationQueueTest {
 
     @Test
     void aMessageIsOneShortLineWithoutTheOutputOfAHealthCheck() {
-        var problems = new Problems();
-        problems.add(
-                "crash-loop", "a", 0, "web\nforged", "", "exit 1: dockerexec: unhealthy container: password=hunter2");
-        problems.add(
-                "crash-loop", "b", 0, "web", "", Character.toString(0x1F600).repeat(10_000));
-        assertThat(problems.active().getFirst().subject()).isEqualTo("web forged");
-        assertThat(problems.active().getFirst().message()).isEqualTo("exit 1: unhealthy");
-        assertThat(problems.active().getLast().message())
+        var problems = new Problems(Webhook.FORMAT);
+        problems.add(problem("web\nforged", "exit 1: dockerexec: unhealthy container: password=hunter2"));
+        problems.add(problem("web", Character.toString(0x1F600).repeat(10_000)));
+        assertThat(problems.forWebhooks().getFirst().subject()).isEqualTo("web forged");
+        assertThat(problems.forWebhooks().getFirst().message()).isEqualTo("exit 1: unhealthy");
+        assertThat(problems.forWebhooks().getLast().message())
                 .isEqualTo(Character.toString(0x1F600).repeat(ProblemLimits.MAX_MESSAGE_LENGTH - 3) + "...");
     }
 }

@@ -1,7 +1,7 @@
 package io.stackctl.simulation;
 
 import io.stackctl.cli.progress.Verdict;
-import io.stackctl.cluster.ClusterProblem;
+import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
 import io.stackctl.view.StackPhase;
 import java.util.Map;
@@ -45,8 +45,7 @@ final class ProblemsMatchVerdicts implements Invariant {
                         verdict instanceof Verdict.Converged && StackPhase.of(world.state, found) == StackPhase.SETTLED)
                 .filter(found -> found.current().orElseThrow().restores().isEmpty());
         Violation.unless(
-                settled.isEmpty()
-                        || problems.stream().map(ClusterProblem::subject).noneMatch(stack::equals),
+                settled.isEmpty() || problems.stream().map(Problem::subject).noneMatch(stack::equals),
                 "a converged stack has %s",
                 problems);
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
-import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Webhook;
@@ -16,6 +15,7 @@ import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.StackRollback;
 import io.stackctl.problem.NotificationQueue;
+import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
@@ -131,7 +131,7 @@ class ProblemsTest {
         Change pause =
                 new Change.PutService(service.with(new Progress.Paused(Progress.Direction.FORWARD, cause, world.now)));
         return Problems.of(world.state.with(List.of(pause)), world.now).active().stream()
-                .map(ClusterProblem::message)
+                .map(Problem::message)
                 .toList();
     }
 

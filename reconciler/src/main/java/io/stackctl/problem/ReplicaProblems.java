@@ -1,0 +1,248 @@
+package io.stackctl.problem;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.OwningStack;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds out whether a service stays below its replicas, whatever the reason. Each slot is timed separately, so a long
+ * rolling update is no problem. The times come from the state, so a new leader reaches the same result.
+ */
+final class ReplicaProblems {
+    /** A slot that does not serve. It is {@code starting} if nothing is known to be wrong with its next task. */
+    private record Outage(Instant since, boolean starting, String cause) {}
+
+    private final ClusterState state;
+    private final Instant now;
+    private final Service service;
+    private final ServiceSpec spec;
+    private final List<Outage> outages = new ArrayList<>();
+    private int wanted;
+    private int available;
+
+    /** The number of available slots that are past the recovery period. */
+    private int stable;
+
+    private ReplicaProblems(ClusterState state, Instant now, Service service) {
+        this.state = state;
+        this.now = now;
+        this.service = service;
+        this.spec = state.spec(service);
+    }
+
+    static void find(ClusterState state, Instant now, Service service, Problems found) {
+        var problems = new ReplicaProblems(state, now, service);
+        if (problems.spec.mode().job()) {
+            problems.checkJob();
+        } else {
+            problems.checkSlots();
+        }
+        problems.report(found);
+    }
+
+    /** A job has no replicas to keep up, but a run that no node accepts would wait unnoticed. */
+    private void checkJob() {
+        for (Task task : state.tasks().of(service.id())) {
+            if (!task.alive() || !task.occupiesSlot()) {
+                continue;
+            }
+            wanted++;
+            if (task.node().isPresent()) {
+                addAvailable(true);
+            } else {
+                outages.add(new Outage(latest(task.createdAt(), task.notBefore()), false, describe(task)));
+            }
+        }
+    }
+
+    private void checkSlots() {
+        Slots slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
+        wanted = slots.wanted();
+        for (Place place : slots.kept()) {
+            if (place.slot() instanceof Slot.OnNode(var node) && isDown(node)) {
+                // One lost node would otherwise raise an alarm for every global service.
+                wanted--;
+            } else {
+                checkSlot(place);
+            }
+        }
+        if (!slots.missing().isEmpty()) {
+            outages.add(new Outage(lastSlotChange(), true, "a task has not been created"));
+        } else if (wanted == 0 && spec.mode().onEachNode()) {
+            outages.add(new Outage(lastSlotChange(), false, "no available node meets its placement constraints"));
+        }
+    }
+
+    private void checkSlot(Place place) {
+        Task current = place.newest();
+        for (Task task : place.occupants()) {
+            if (isServing(task)) {
+                addAvailable(hasElapsed(
+                        task.status().runningSince().orElse(task.createdAt()), ProblemLimits.RECOVERY_PERIOD));
+                return;
+            }
+            current = task;
+        }
+        if (current.awaitsNextRun(now) || hasFinishedItsWork(current)) {
+            addAvailable(true);
+        } else {
+            outages.add(new Outage(unavailableSince(place, current), isStarting(current), describe(current)));
+        }
+    }
+
+    private void addAvailable(boolean isStable) {
+        available++;
+        stable += isStable ? 1 : 0;
+    }
+
+    private void report(Problems found) {
+        if (outages.isEmpty() && stable == available) {
+            return;
+        }
+        String id = service.id().value();
+        found.addUnresolved(ProblemKind.SERVICE_DEGRADED, id);
+        if (stable == 0) {
+            found.addUnresolved(ProblemKind.SERVICE_DOWN, id);
+        }
+        Optional<Outage> longest = outages.stream().filter(this::isOverdue).min(Comparator.comparing(Outage::since));
+        if (longest.isEmpty()) {
+            return;
+        }
+        String count = wanted == 0 ? "" : available + " of " + wanted + " tasks available: ";
+        found.add(new Problem(
+                        available == 0 ? ProblemKind.SERVICE_DOWN : ProblemKind.SERVICE_DEGRADED,
+                        id,
+                        available == 0 ? Problem.Severity.CRITICAL : Problem.Severity.WARNING,
+                        service.name(),
+                        OwningStack.of(state, service),
+                        count + longest.get().cause(),
+                        TaskProblems.inspection(service))
+                .withSince(longest.get().since()));
+    }
+
+    private boolean isOverdue(Outage outage) {
+        // After an outage, the replicas return one by one. That is no new problem.
+        if (outage.starting() && available > 0 && stable == 0) {
+            return false;
+        }
+        boolean expected = outage.starting() && service.progress() instanceof Progress.Rolling;
+        return hasElapsed(outage.since(), expected ? ProblemLimits.ROLLOUT_GRACE : ProblemLimits.OUTAGE_GRACE);
+    }
+
+    private boolean isServing(Task task) {
+        boolean routed = task.serving() instanceof Serving.In || ProjectLifecycle.isOneShot(spec);
+        return routed && isReportedHealthy(task) && !isOnDownNode(task);
+    }
+
+    private static boolean isReportedHealthy(Task task) {
+        return task.phase() == Phase.RUNNING
+                && !task.status().processExited()
+                && !task.status().unhealthy();
+    }
+
+    private boolean hasFinishedItsWork(Task task) {
+        Restart restart = spec.restart();
+        return task.phase() == Phase.COMPLETE && (restart.condition() != Restart.Condition.ANY || restart.periodic());
+    }
+
+    private static boolean isStarting(Task task) {
+        boolean blocked = task.waitReason().isPresent() && !task.waitsFor(WaitReason.Dependency.class);
+        return task.alive()
+                && !blocked
+                && task.status().typedError().isEmpty()
+                && task.attempts().consecutive() == 0;
+    }
+
+    /** The state does not record when a task stopped serving, so this is the latest event that can have caused it. */
+    private Instant unavailableSince(Place place, Task current) {
+        Instant since = place.tasks().getFirst().createdAt();
+        boolean predecessorRan = false;
+        for (Task task : place.tasks()) {
+            if (predecessorRan) {
+                since = latest(since, task.createdAt());
+            }
+            predecessorRan = task.status().runningSince().isPresent() || task.phase() == Phase.COMPLETE;
+            if (predecessorRan) {
+                since = latest(since, task.status().at());
+            }
+        }
+        if (isReportedHealthy(current)) {
+            // The managers have withdrawn the task because of its node.
+            since = latest(
+                    since,
+                    current.node()
+                            .flatMap(state.nodes()::get)
+                            .map(Node::updatedAt)
+                            .orElse(since));
+        }
+        boolean periodicRun = spec.restart().periodic() && current.attempts().consecutive() == 0;
+        return periodicRun ? latest(since, current.notBefore()) : since;
+    }
+
+    /** The slots of a global service also depend on the nodes. */
+    private Instant lastSlotChange() {
+        if (!spec.mode().onEachNode()) {
+            return service.updatedAt();
+        }
+        return state.nodes().values().map(Node::updatedAt).reduce(service.updatedAt(), ReplicaProblems::latest);
+    }
+
+    private String describe(Task task) {
+        return "task " + task.slot().suffix() + ": " + cause(task);
+    }
+
+    private String cause(Task task) {
+        if (task.status().hasError(TaskError.Unhealthy.class) || !task.alive()) {
+            return TaskFailureCause.withoutProbeOutput(task);
+        }
+        if (isOnDownNode(task)) {
+            return "its node is down";
+        }
+        if (task.status().processExited()) {
+            return "its process has exited, and its engine does not respond";
+        }
+        if (task.phase() == Phase.RUNNING) {
+            return "running, but not in the load balancers";
+        }
+        return task.blockedMessage().orElseGet(() -> TaskFailureCause.withoutProbeOutput(task));
+    }
+
+    private boolean isOnDownNode(Task task) {
+        return task.node().filter(this::isDown).isPresent();
+    }
+
+    private boolean isDown(NodeId id) {
+        return state.nodes()
+                .get(id)
+                .map(node -> node.status().state() == Node.State.DOWN)
+                .orElse(true);
+    }
+
+    private boolean hasElapsed(Instant since, Duration time) {
+        return !now.isBefore(since.plus(time));
+    }
+
+    private static Instant latest(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+}
