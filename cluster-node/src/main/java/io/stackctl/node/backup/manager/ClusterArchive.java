@@ -68,7 +68,7 @@ record ClusterArchive(NodeId self, Optional<Path> images) {
                         + blobs(state).stream()
                                 .mapToLong(StoredImage.Blob::size)
                                 .sum();
-                var _ = restic.backupImmutable(
+                var _ = restic.backupChanged(
                         Objects.requireNonNull(layers.getParent()),
                         List.of(STATE_FILE, String.valueOf(layers.getFileName())),
                         Stream.concat(

@@ -88,6 +88,10 @@ final class AccessRules {
         }
     }
 
+    static boolean isDirectory(ResticAccess access) {
+        return access.getLocation().startsWith("/");
+    }
+
     private static boolean isSingleLine(String text) {
         return text.length() <= ResticLimits.MAX_SETTING_LENGTH
                 && text.chars().noneMatch(c -> c != '\t' && Character.isISOControl(c));

@@ -3,7 +3,6 @@ package io.stackctl.node.backup.restic;
 import io.stackctl.wire.proto.ResticAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,7 +20,7 @@ record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
     private static final int PBKDF2_ITERATIONS = 600_000;
 
     private static final int KEY_BITS = 256;
-    private static final Pattern ID = Pattern.compile("\"id\": *\"([0-9a-f]{64})\"");
+
     private static final Pattern CURRENT_KEY = Pattern.compile("(?m)^ *\\*([0-9a-f]{8,64}) ");
 
     Restic.PreparedRepository run(boolean readOnly) throws IOException, InterruptedException {
@@ -41,10 +40,9 @@ record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
                 .setPassword(nodePassword(id))
                 .clearKeyId()
                 .build();
-        var key = created ? Optional.<String>empty() : key(nodeAccess);
+        var key = created ? Optional.<String>empty() : key(nodeAccess, readOnly);
         if (key.isEmpty() && !readOnly) {
-            var process = new ResticProcess(
-                    ownerAccess, limits.transfer(), Path.of("/"), List.of(), nodeAccess.getPassword());
+            var process = new ResticProcess(ownerAccess, limits.transfer()).withInput(nodeAccess.getPassword());
             process.requireSuccess(new Restic(ownerAccess, limits)
                     .runWithLock(
                             process,
@@ -54,7 +52,7 @@ record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
                                     "--user=stackctl",
                                     "--host=nodes",
                                     "--new-password-file=/dev/stdin")));
-            key = key(nodeAccess);
+            key = key(nodeAccess, false);
         }
         var keyId = key.orElseThrow(
                 () -> new IOException(
@@ -65,11 +63,17 @@ record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
     }
 
     private String id() throws IOException, InterruptedException {
-        return Restic.find(ID, new ResticProcess(ownerAccess, limits.query()).run("cat", "config", "--no-lock"));
+        return new Restic(ownerAccess, limits).repositoryId();
     }
 
-    private Optional<String> key(ResticAccess access) throws IOException, InterruptedException {
+    /** The ID of the password's key, or an empty string if it is unknown. Empty if the password has no key. */
+    private Optional<String> key(ResticAccess access, boolean readOnly) throws IOException, InterruptedException {
         try {
+            if (readOnly && !Restic.isAtLeast(0, 17)) {
+                // Older versions may write a lock to list the keys. The ID only speeds up opening the repository.
+                var _ = new Restic(access, limits).repositoryId();
+                return Optional.of("");
+            }
             return Optional.of(Restic.find(
                     CURRENT_KEY, new ResticProcess(access, limits.query()).run("key", "list", "--no-lock")));
         } catch (ResticFailure failure) {

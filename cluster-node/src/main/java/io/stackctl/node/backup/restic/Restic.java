@@ -3,26 +3,33 @@ package io.stackctl.node.backup.restic;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.wire.proto.ResticAccess;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A repository, accessed with restic 0.14 or later. Reads take no lock. Call it on a platform thread; an interrupt ends restic. */
 public final class Restic {
     private static final Logger LOG = LoggerFactory.getLogger(Restic.class);
     private static final Pattern SAVED_SNAPSHOT_ID = Pattern.compile("(?m)^snapshot ([0-9a-f]{8,64}) saved");
+    private static final Pattern REPOSITORY_ID = Pattern.compile("\"id\": *\"([0-9a-f]{64})\"");
     private static final Pattern VERSION = Pattern.compile("restic ([0-9]{1,4}\\.[0-9]{1,4}\\.[0-9]{1,4})");
     private static final Duration VERSION_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration LOCK_POLL_INTERVAL = Duration.ofSeconds(5);
@@ -46,9 +53,9 @@ public final class Restic {
     private final ResticProcess transfer;
 
     private enum Source {
-        IMMUTABLE,
-        /** The files do not change during the backup, but may have changed since the last one. */
-        STILL,
+        /** Files are skipped if their inode and times are those in the last snapshot of the same paths. */
+        CHANGED_FILES,
+        ALL_FILES,
         LIVE
     }
 
@@ -72,9 +79,23 @@ public final class Restic {
     }
 
     Restic(ResticAccess access, ResticLimits limits) {
-        this.access = access;
+        this(new ResticProcess(access, limits.transfer()), limits);
+    }
+
+    private Restic(ResticProcess transfer, ResticLimits limits) {
+        this.access = transfer.access();
         this.limits = limits;
-        this.transfer = new ResticProcess(access, limits.transfer());
+        this.transfer = transfer;
+    }
+
+    /** Keeps restic's cache in the directory. Do not verify data with it: the cache may have what the repository has lost. */
+    public Restic withCache(Path directory) {
+        return new Restic(transfer.withCache(directory), limits);
+    }
+
+    /** Reports roughly how many bytes a long command has processed. The listener must not block. */
+    public Restic withProgress(LongConsumer listener) {
+        return new Restic(transfer.withProgress(listener), limits);
     }
 
     /** Validates the settings and opens the repository. Unless {@code readOnly}, it creates a missing repository or node key. */
@@ -100,6 +121,18 @@ public final class Restic {
             Thread.currentThread().interrupt();
             return Optional.empty();
         }
+    }
+
+    static boolean isAtLeast(int major, int minor) {
+        int[] installed = Stream.of(version().orElse("0").split("\\."))
+                .mapToInt(Integer::parseInt)
+                .toArray();
+        return Arrays.compare(installed, new int[] {major, minor}) >= 0;
+    }
+
+    /** Opens the repository, and returns its ID. */
+    public String repositoryId() throws IOException, InterruptedException {
+        return find(REPOSITORY_ID, new ResticProcess(access, limits.query()).run("cat", "config", "--no-lock"));
     }
 
     /** The complete snapshots that have all the tags. */
@@ -135,13 +168,13 @@ public final class Restic {
      */
     public String backup(Path directory, List<String> names, List<String> tags)
             throws IOException, InterruptedException {
-        return backup(directory, names, tags, Source.STILL);
+        return backup(directory, names, tags, Source.ALL_FILES);
     }
 
     /** Like {@link #backup}, but does not read a file again whose inode and times are those in the last snapshot of the same paths. */
-    public String backupImmutable(Path directory, List<String> names, List<String> tags)
+    public String backupChanged(Path directory, List<String> names, List<String> tags)
             throws IOException, InterruptedException {
-        return backup(directory, names, tags, Source.IMMUTABLE);
+        return backup(directory, names, tags, Source.CHANGED_FILES);
     }
 
     private String backup(Path directory, List<String> names, List<String> tags, Source source)
@@ -152,7 +185,7 @@ public final class Restic {
                 throw new IOException("cannot back up " + directory.resolve(name) + ": it does not exist");
             }
         }
-        return save(new ResticProcess(access, limits.transfer(), directory, List.of(), ""), names, tags, source);
+        return save(transfer.in(directory, List.of()), names, tags, source);
     }
 
     /**
@@ -168,19 +201,16 @@ public final class Restic {
             launcher.add(Files.createDirectory(scratch.resolve(entry.getKey())).toString());
         }
         launcher.add("--");
-        return save(
-                new ResticProcess(access, limits.transfer(), scratch, launcher, ""),
-                List.copyOf(directories.keySet()),
-                tags,
-                Source.LIVE);
+        return save(transfer.in(scratch, launcher), List.copyOf(directories.keySet()), tags, Source.LIVE);
     }
 
     private String save(ResticProcess process, List<String> names, List<String> tags, Source source)
             throws IOException, InterruptedException {
-        var arguments = new ArrayList<>(List.of("backup", "--force=" + (source != Source.IMMUTABLE)));
+        var arguments = new ArrayList<>(List.of("backup", "--force=" + (source != Source.CHANGED_FILES)));
         tags.forEach(tag -> arguments.add("--tag=" + tag));
         arguments.add("--");
-        var exit = runWithLock(process, join(arguments, names));
+        var exit =
+                runWithLock(process, join(arguments, names), output -> BackupOutput.read(output, process.progress()));
         boolean incomplete = exit.result().code() == EXIT_INCOMPLETE;
         var saved = find(SAVED_SNAPSHOT_ID, incomplete ? exit.output() : process.requireSuccess(exit));
         var id = list(List.of(saved)).stream()
@@ -191,6 +221,10 @@ public final class Restic {
                 && !(source == Source.LIVE
                         && onlyDeletedFileErrors(exit.result().messages()))) {
             discardIncomplete(id);
+            if (source == Source.CHANGED_FILES) {
+                // Restic also reports an error if the last snapshot has lost data, as it has after a repair.
+                return save(process, names, tags, Source.ALL_FILES);
+            }
             throw new IOException("the backup was discarded because restic could not read all files: "
                     + AccessRules.redact(access, exit.result().summary()));
         }
@@ -217,7 +251,7 @@ public final class Restic {
             transfer.run("forget", id);
         } catch (ResticFailure failure) {
             LOG.info("marking snapshot {} as incomplete: {}", id, failure.getMessage());
-            var process = new ResticProcess(access, limits.transfer(), Path.of("/"), List.of(), id);
+            var process = transfer.withInput(id);
             process.requireSuccess(runWithLock(
                     process, List.of("backup", "--stdin", "--tag=" + INCOMPLETE_MARKER_TAG, "--tag=" + id)));
         }
@@ -233,10 +267,33 @@ public final class Restic {
         var arguments = new ArrayList<>(List.of(
                 "restore", requireValidId(snapshot), "--no-lock", "--verify", "--target=" + target.toAbsolutePath()));
         names.forEach(name -> arguments.add("--include=/" + name));
-        if (version().filter(version -> !version.startsWith("0.14.")).isPresent()) {
+        if (restoresSparseFiles()) {
             arguments.add("--sparse");
         }
         transfer.run(arguments.toArray(String[]::new));
+    }
+
+    public static boolean restoresSparseFiles() {
+        return isAtLeast(0, 15);
+    }
+
+    /** The total length of the files below an entry of the snapshot's root. */
+    public long size(String snapshot, String name) throws IOException, InterruptedException {
+        return transfer.requireSuccess(transfer.attempt(
+                List.of("ls", "--no-lock", "--json", "--recursive", requireValidId(snapshot), "/" + name),
+                Restic::sumSizes));
+    }
+
+    private static long sumSizes(InputStream listing) throws IOException {
+        long sum = 0;
+        try (var entries = JsonMapper.shared().readerFor(JsonNode.class).<JsonNode>readValues(listing)) {
+            while (entries.hasNextValue()) {
+                sum += entries.nextValue().path("size").asLong(0);
+            }
+        } catch (JacksonException _) {
+            throw unexpectedOutput();
+        }
+        return sum;
     }
 
     /** Writes a file, or a directory as a tar archive. Another thread writes to {@code out}, and is interrupted if that blocks for minutes. */
@@ -266,9 +323,15 @@ public final class Restic {
     /** Runs a command that needs a lock. {@code restic unlock} removes only the locks of processes that are gone. */
     ResticProcess.Exit<String> runWithLock(ResticProcess process, List<String> arguments)
             throws IOException, InterruptedException {
+        return runWithLock(process, arguments, ResticProcess::text);
+    }
+
+    private ResticProcess.Exit<String> runWithLock(
+            ResticProcess process, List<String> arguments, ResticProcess.Parser<String> parser)
+            throws IOException, InterruptedException {
         long deadline = System.nanoTime() + limits.lock().toNanos();
         for (boolean first = true; ; first = false) {
-            var exit = process.attempt(arguments, ResticProcess::text);
+            var exit = process.attempt(arguments, parser);
             int code = exit.result().code();
             if (code == 0
                     || code == EXIT_INCOMPLETE

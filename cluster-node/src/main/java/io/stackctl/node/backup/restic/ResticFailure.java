@@ -3,27 +3,37 @@ package io.stackctl.node.backup.restic;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.wire.proto.ResticAccess;
 import java.io.IOException;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A restic command that failed. */
-final class ResticFailure extends IOException {
+public final class ResticFailure extends IOException {
     private static final long serialVersionUID = 1;
     private static final int EXIT_NOT_FOUND = 127;
+    private static final Map<Integer, Reason> EXIT_CODES =
+            Map.of(10, Reason.ABSENT, 11, Reason.LOCKED, 12, Reason.PASSWORD);
 
     /**
-     * The cause of a failure, recognized by restic's message. Restic before 0.17 has one exit code for all causes, and
-     * prints the same hint about a missing repository after any error.
+     * The cause of a failure. Restic before 0.17 has one exit code for all causes, and later versions have none for a
+     * missing bucket, so each cause also has a pattern for restic's message.
      */
     enum Reason {
         PASSWORD("wrong password or no key found", "check the passphrase"),
         LOCKED(
                 "repository is already locked",
                 "another restic process is using it; a lock left by a killed process on another host expires after 30 minutes"),
+        CREDENTIALS("(?i)Access ?Key ?Id", "check the storage's credentials"),
         ABSENT(
-                "unable to open config file.*(no such file|does ?n.t exist|\\b404\\b|Not ?Found)",
+                "(?s)(unable to open config file|Stat\\(<config/).*(no such file|does ?n.t exist|[ (]404[ ):]|Not ?Found)",
                 "there is no repository there; check the location"),
         FULL("no space left", "free some disk space"),
+        DAMAGED(
+                "ciphertext verification failed|wrong data returned|invalid data returned|hash does not match|not found in (repository|index)|[Uu]nknown blob|<data/.*(no such file|does not exist|too short)",
+                "the repository is damaged; see `stackctl backup verify`"),
         OTHER("", "check the storage, its credentials and the connection to it");
 
         private final Pattern pattern;
@@ -47,12 +57,9 @@ final class ResticFailure extends IOException {
             return new ResticFailure(
                     Reason.OTHER, "restic is not installed; install restic 0.14 or later on every node");
         }
-        var reason = Stream.of(Reason.values())
-                .filter(candidate ->
-                        candidate.pattern.matcher(result.messages()).find())
-                .findFirst()
-                .orElseThrow();
-        var lines = AccessRules.redact(access, result.messages())
+        String errors = result.messages().lines().map(ResticFailure::decode).collect(Collectors.joining("\n"));
+        Reason reason = EXIT_CODES.getOrDefault(result.code(), recognize(errors));
+        var lines = AccessRules.redact(access, errors)
                 .lines()
                 .filter(line -> !line.isBlank())
                 .toList();
@@ -70,6 +77,31 @@ final class ResticFailure extends IOException {
                 reason,
                 "repository " + AccessRules.withoutCredentials(access.getLocation()) + ": " + cause + "; "
                         + reason.remedy);
+    }
+
+    private static Reason recognize(String errors) {
+        // This hint follows any error, and quotes the location.
+        String cause = errors.split("Is there a repository at", 2)[0];
+        return Stream.of(Reason.values())
+                .filter(candidate -> candidate.pattern.matcher(cause).find())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** With {@code --json}, restic 0.18 prints its last error as an object. */
+    private static String decode(String line) {
+        try {
+            return line.startsWith("{")
+                    ? JsonMapper.shared().readTree(line).path("message").asString(line)
+                    : line;
+        } catch (JacksonException _) {
+            return line;
+        }
+    }
+
+    /** Whether data in the repository is missing or corrupt, so that a retry cannot succeed. */
+    public boolean isDamage() {
+        return reason == Reason.DAMAGED;
     }
 
     Reason reason() {

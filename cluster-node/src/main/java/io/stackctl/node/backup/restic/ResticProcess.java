@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 
 /**
@@ -23,8 +24,17 @@ import java.util.regex.Pattern;
  * @param stallTimeout how long restic may make no progress
  * @param launcher a wrapper command that runs its remaining arguments; empty for none
  * @param input the text that restic reads from stdin
+ * @param persistentCache empty for a temporary cache
+ * @param progress receives the number of bytes processed so far
  */
-record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory, List<String> launcher, String input) {
+record ResticProcess(
+        ResticAccess access,
+        Duration stallTimeout,
+        Path directory,
+        List<String> launcher,
+        String input,
+        Optional<Path> persistentCache,
+        LongConsumer progress) {
     /**
      * Passes the location and passphrase through stdin. Java encodes the environment in the locale's character set,
      * which would silently alter a passphrase.
@@ -32,7 +42,7 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
     private static final String SCRIPT = """
     IFS= read -r RESTIC_REPOSITORY && IFS= read -r RESTIC_PASSWORD || exit
     export RESTIC_REPOSITORY RESTIC_PASSWORD
-    exec restic --no-cache ${CERTIFICATE:+--cacert=/dev/fd/3} "$@" 3<<END
+    exec restic ${CERTIFICATE:+--cacert=/dev/fd/3} "$@" 3<<END
     $CERTIFICATE
     END
     """;
@@ -52,7 +62,23 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
     record Exit<T>(T output, ChildProcess.Result result) {}
 
     ResticProcess(ResticAccess access, Duration stallTimeout) {
-        this(access, stallTimeout, Path.of("/"), List.of(), "");
+        this(access, stallTimeout, Path.of("/"), List.of(), "", Optional.empty(), _ -> {});
+    }
+
+    ResticProcess in(Path otherDirectory, List<String> otherLauncher) {
+        return new ResticProcess(access, stallTimeout, otherDirectory, otherLauncher, input, persistentCache, progress);
+    }
+
+    ResticProcess withInput(String text) {
+        return new ResticProcess(access, stallTimeout, directory, launcher, text, persistentCache, progress);
+    }
+
+    ResticProcess withCache(Path cache) {
+        return new ResticProcess(access, stallTimeout, directory, launcher, input, Optional.of(cache), progress);
+    }
+
+    ResticProcess withProgress(LongConsumer listener) {
+        return new ResticProcess(access, stallTimeout, directory, launcher, input, persistentCache, listener);
     }
 
     static String text(InputStream output) throws IOException {
@@ -84,42 +110,70 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
 
     <T> Exit<T> attempt(List<String> arguments, Parser<T> parser) throws IOException, InterruptedException {
         AccessRules.validate(access);
+        try (var cache = ResticCache.open(access, arguments.getFirst(), persistentCache)) {
+            return execute(arguments, parser, cache);
+        }
+    }
+
+    private <T> Exit<T> execute(List<String> arguments, Parser<T> parser, ResticCache cache)
+            throws IOException, InterruptedException {
+        String subcommand = arguments.getFirst();
         var command = new ArrayList<>(launcher);
-        command.addAll(List.of("sh", "-c", SCRIPT, "restic"));
+        command.addAll(List.of("sh", "-c", SCRIPT, "restic", cache.option()));
         command.addAll(arguments);
-        try (var restic = ChildProcess.startTiedToThread(command, directory, environment())) {
+        try (var restic = ChildProcess.startTiedToThread(command, directory, environment(subcommand))) {
             try (var stdin = restic.input()) {
                 stdin.write(String.join("\n", AccessRules.location(access), access.getPassword(), input)
                         .getBytes(StandardCharsets.UTF_8));
             } catch (IOException _) {
                 // The process has exited; its result reports why.
             }
-            var progress = new StallCheck(restic.process(), stallTimeout);
+            var stall = new StallCheck(restic.process(), stallTimeout);
             var deadline = SupervisedWork.deadline(
                     ResticLimits.COMMAND_TIMEOUT,
                     "restic did not finish in " + ResticLimits.COMMAND_TIMEOUT.toHours() + " hours");
             return SupervisedWork.call(
-                    () -> new Exit<>(parser.read(restic.output()), restic.await()),
+                    () -> new Exit<>(
+                            parser.read(
+                                    subcommand.equals("backup") ? stall.ignoring(restic.output()) : restic.output()),
+                            restic.await()),
                     () -> {
                         deadline.run();
-                        if (progress.isStalled()
-                                || OPEN_RETRY
-                                                .matcher(restic.diagnosticOutput())
-                                                .results()
-                                                .count()
-                                        >= MAX_OPEN_ATTEMPTS) {
-                            throw ResticFailure.of(
-                                    access,
-                                    new ChildProcess.Result(
-                                            1, restic.diagnosticOutput() + "Fatal: it does not respond"));
-                        }
+                        requireResponse(restic, stall);
+                        reportProgress(subcommand, restic.process());
                     },
                     () -> stop(restic.process()));
         }
     }
 
-    private Map<String, String> environment() {
+    private void requireResponse(ChildProcess restic, StallCheck stall) throws ResticFailure {
+        String errors = restic.diagnosticOutput();
+        if (OPEN_RETRY.matcher(errors).results().count() >= MAX_OPEN_ATTEMPTS) {
+            throw ResticFailure.of(access, new ChildProcess.Result(1, errors));
+        }
+        if (stall.isStalled()) {
+            throw ResticFailure.of(access, new ChildProcess.Result(1, errors + "Fatal: it does not respond"));
+        }
+    }
+
+    /** Restic 0.14 prints no byte count for these commands, so the kernel's count serves as an estimate. */
+    private void reportProgress(String subcommand, Process restic) {
+        try {
+            switch (subcommand) {
+                case "restore", "dump" -> progress.accept(StallCheck.ioBytes(restic, "wchar"));
+                case "check", "prune" -> progress.accept(StallCheck.ioBytes(restic, "rchar"));
+                default -> {}
+            }
+        } catch (IOException _) {
+            // The process has ended, or the kernel has no I/O accounting.
+        }
+    }
+
+    private Map<String, String> environment(String subcommand) {
         var variables = Pairs.fromMessages(access.getEnvironmentList());
+        if (subcommand.equals("backup")) {
+            variables.put("RESTIC_PROGRESS_FPS", "0.5");
+        }
         variables.put("RESTIC_KEY_HINT", access.getKeyId());
         variables.put("CERTIFICATE", access.getCaCertificate());
         // ssh and rclone read their configuration from HOME.

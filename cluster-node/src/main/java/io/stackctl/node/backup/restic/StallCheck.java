@@ -1,9 +1,12 @@
 package io.stackctl.node.backup.restic;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Notices a process that neither transfers data nor computes. Restic waits forever for a server that does not respond. */
 final class StallCheck {
@@ -17,12 +20,33 @@ final class StallCheck {
     private final Duration timeout;
     private long sampledAt = System.nanoTime();
     private int idleSamples;
+    private final AtomicLong ignoredBytes = new AtomicLong();
     private long bytes;
     private Duration cpu = Duration.ZERO;
 
     StallCheck(Process process, Duration timeout) {
         this.process = process;
         this.timeout = timeout;
+    }
+
+    /** Adds up the process's I/O counters whose names match the pattern. */
+    static long ioBytes(Process process, String counters) throws IOException {
+        return Files.readAllLines(Path.of("/proc/" + process.pid() + "/io")).stream()
+                .filter(line -> line.matches(counters + ": [0-9]+"))
+                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+                .sum();
+    }
+
+    /** Wraps output that is no sign of progress: a stalled backup keeps printing its status. */
+    InputStream ignoring(InputStream output) {
+        return new FilterInputStream(output) {
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                int count = super.read(buffer, offset, length);
+                ignoredBytes.addAndGet(Math.max(0, count));
+                return count;
+            }
+        };
     }
 
     boolean isStalled() {
@@ -32,10 +56,7 @@ final class StallCheck {
         sampledAt = System.nanoTime();
         long transferred;
         try {
-            transferred = Files.readAllLines(Path.of("/proc/" + process.pid() + "/io")).stream()
-                    .filter(line -> line.matches("[rw]char: [0-9]+"))
-                    .mapToLong(line -> Long.parseLong(line.substring("rchar: ".length())))
-                    .sum();
+            transferred = ioBytes(process, "[rw]char") - ignoredBytes.get();
         } catch (IOException _) {
             // The process has ended, or the kernel has no I/O accounting.
             return false;

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,11 +31,12 @@ class ResticTest {
     private final Path root;
     private final ResticAccess access;
     private final Restic restic;
+    private final AtomicLong processed = new AtomicLong();
 
     ResticTest(@TempDir Path root) throws Exception {
         this.root = root;
         access = TestRepository.create(root.resolve("repository"));
-        restic = new Restic(access);
+        restic = new Restic(access).withProgress(processed::set);
         Files.writeString(root.resolve("-file"), "one");
     }
 
@@ -54,8 +56,10 @@ class ResticTest {
         assertThat(entries("new/keys"))
                 .hasSize(2)
                 .anyMatch(key -> key.startsWith(first.forNodes().getKeyId()));
-        assertThat(Restic.prepare(owner, true))
-                .isEqualTo(new Restic.PreparedRepository(first.id(), first.forNodes(), false));
+        var expected = Restic.isAtLeast(0, 17)
+                ? first.forNodes()
+                : first.forNodes().toBuilder().clearKeyId().build();
+        assertThat(Restic.prepare(owner, true)).isEqualTo(new Restic.PreparedRepository(first.id(), expected, false));
     }
 
     @Test
@@ -71,7 +75,7 @@ class ResticTest {
     void snapshotsAreListedReadCheckedAndForgotten() throws Exception {
         assertThat(restic.snapshots(List.of())).isEmpty();
         var first = restic.backup(root, List.of("-file"), List.of("a=1", "b=1"));
-        var second = restic.backupImmutable(root, List.of("-file"), List.of("a=1"));
+        var second = restic.backupChanged(root, List.of("-file"), List.of("a=1"));
         assertThat(restic.snapshots(List.of("a=1", "b=1")))
                 .containsExactly(new Restic.Snapshot(first, List.of("a=1", "b=1")));
         restic.restore(first, root.resolve("out"));
@@ -85,6 +89,36 @@ class ResticTest {
         restic.check();
         shell("rm -f repository/index/*");
         assertThatThrownBy(restic::check).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void aBackupAfterARepairStoresUnchangedFilesAgain() throws Exception {
+        shell("mkdir files; head -c 100000 /dev/urandom > files/large");
+        var damaged = restic.backupChanged(root, List.of("files"), List.of());
+        assertThat(restic.size(damaged, "files")).isEqualTo(100_000);
+        shell("find repository/data -type f -size +50k -delete");
+        new ResticProcess(access, SHORT.transfer()).run("rebuild-index");
+        assertThatThrownBy(() -> restic.restore(damaged, root.resolve("damaged")))
+                .isInstanceOfSatisfying(
+                        ResticFailure.class,
+                        failure -> assertThat(failure.isDamage())
+                                .as(failure.getMessage())
+                                .isTrue());
+
+        restic.restore(restic.backupChanged(root, List.of("files"), List.of()), root.resolve("out"));
+
+        shell("cmp files/large out/files/large");
+    }
+
+    @Test
+    void aLongBackupReportsProgress() throws Exception {
+        var backup = endlessBackup();
+        try {
+            Await.until("restic has processed a mebibyte", () -> processed.get() > 1 << 20);
+        } finally {
+            backup.interrupt();
+            backup.join();
+        }
     }
 
     @Test
