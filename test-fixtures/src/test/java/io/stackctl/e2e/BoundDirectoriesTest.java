@@ -84,6 +84,25 @@ class BoundDirectoriesTest {
             deploy(node, ".:/project");
             assertThat(shell(node, "s0", "cd /project; cat settings/*.conf settings/own pages/images/*"))
                     .isEqualTo("two copy image inner ");
+
+            writesToSingleFilesSurvive(node);
         }
+    }
+
+    private void writesToSingleFilesSurvive(Installation node) throws IOException {
+        var state = write("../files/state.json", "sent ");
+        write("../files/copy", "uploaded ");
+        var mounts =
+                "../files/acme.json:/acme.json, ../files/state.json:/state.json, {type: bind, source: ../files/copy, target: /copy, x-bind: ";
+        deploy(node, mounts + "upload}");
+        shell(node, "s0", "printf 'written ' | tee -a /acme.json /state.json /copy");
+
+        Files.delete(state);
+        write("../files/acme.json", "local ");
+        deploy(node, mounts + "data}");
+
+        assertThat(shell(node, "s0", "cat /acme.json /state.json /copy; stat -c %a /acme.json")
+                        .strip())
+                .isEqualTo("written sent written uploaded written 600");
     }
 }

@@ -11,6 +11,9 @@ import java.util.Optional;
 public record SourceLabel(String path) {
     public static final String LABEL = "io.stackctl.source";
 
+    /** Marks a volume that replaces a single file. The file is in the volume's root, under its own name. */
+    public static final String FILE_LABEL = "io.stackctl.single-file";
+
     /** Reads the labels of a config or volume. Empty if it replaces no bind mount. */
     public static Optional<SourceLabel> of(Map<String, String> labels) {
         return Optional.ofNullable(labels.get(LABEL)).map(SourceLabel::new);

@@ -128,6 +128,18 @@ final class BindClassifier {
                 : Outcome.Volume.synced(tree);
     }
 
+    /** Returns the outcome of a file that has a volume of its own. */
+    Outcome fileVolume(BindSource source, SingleFiles.Content content) throws BindProblem {
+        if (content == SingleFiles.Content.EMPTY) {
+            volumes.add(realPath(source.path()));
+            return Outcome.Volume.synced(BoundTree.emptyFile(source, SingleFiles.emptyFileMode(source.path())));
+        }
+        if (isMissing(source)) {
+            throw missing(source);
+        }
+        return Outcome.Volume.synced(uploadTree(source, workTree(source)));
+    }
+
     /** Returns the outcome of a path that must stay an upload. Fails if the local path is missing or ambiguous. */
     Outcome upload(BindSource source) throws BindProblem {
         if (isMissing(source)) {
@@ -233,9 +245,7 @@ final class BindClassifier {
     }
 
     private static Optional<String> fileDataWarning(BindSource source) {
-        boolean state = PathHints.isStateFile(source.path())
-                || PathHints.name(source.path()).endsWith(".log");
-        return source.writable() && state
+        return source.writable() && SingleFiles.isState(source.path())
                 ? Optional.of("it is writable and looks like a program's state")
                 : Optional.empty();
     }

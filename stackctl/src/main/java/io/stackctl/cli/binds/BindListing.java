@@ -22,12 +22,13 @@ final class BindListing {
                         tree,
                         mount.readOnly()
                                 ? ""
-                                : "; each task writes to its own copy, which is lost when the task is replaced");
+                                : "; each task writes to its own copy, which is lost when the task is replaced (`x-bind: sync` keeps writes)");
             case Outcome.Volume(var reason, var files) ->
                 bind.subpath().map(path -> path + " in ").orElse("") + "volume " + names.volume(bind.volumeRoot())
                         + " ("
                         + reason + ")"
-                        + files.map(tree -> "; " + upload(tree, "")).orElse("")
+                        + files.map(tree -> tree.isEmptyFile() ? "; no content is sent" : "; " + upload(tree, ""))
+                                .orElse("")
                         + (replacesWritableCopies ? CARRIED_OVER_WRITES_NOTE : "");
             case Outcome.NodeDirectory() -> "data directory on the node, created if missing; tasks stay with it";
             case Outcome.NodePath _ -> "path on the node";

@@ -29,7 +29,7 @@ final class BindProblem extends Exception {
                 "cannot tell whether `" + source + "` should be uploaded: " + reason,
                 directory
                         ? "use the long syntax with `x-bind: sync` to send its files and keep what tasks write, `x-bind: upload` to only send them, or `x-bind: data` to start with an empty volume"
-                        : "use the long syntax with `x-bind: upload` to send it, or bind its directory with `x-bind: data` to keep what tasks write");
+                        : "use the long syntax with `x-bind: sync` to send it and keep what tasks write, `x-bind: upload` to only send it, or `x-bind: data` to start with an empty file");
     }
 
     Diagnostic at(Span span) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Decides where the data of each bind mount source is stored. A path stays in the volume that already holds it; only a
@@ -19,6 +20,7 @@ final class BindResolver {
     private final BindNames names;
     private final DeployedBinds deployed;
     private final BindClassifier classifier;
+    private final Predicate<BindSource> hasOneTask;
 
     /** The paths that already have a volume. */
     private final TreeMap<Path, BindSource> existingVolumes = new TreeMap<>();
@@ -30,8 +32,23 @@ final class BindResolver {
      */
     record Resolved(BindSource source, Outcome outcome, BindSource volumeRoot) {
         Optional<String> subpath() {
-            return Optional.of(volumeRoot.path().relativize(source.path()).toString())
+            return Optional.of(volumeDirectory().relativize(source.path()).toString())
                     .filter(path -> !path.isEmpty());
+        }
+
+        /** The local directory that corresponds to the root of the volume. */
+        Path volumeDirectory() {
+            return isFileVolume() ? source.path().resolve("..").normalize() : volumeRoot.path();
+        }
+
+        /** Whether the source is a single file with a volume of its own. */
+        boolean isFileVolume() {
+            return source.path().equals(volumeRoot.path())
+                    && syncedFiles().filter(tree -> !tree.isDirectory()).isPresent();
+        }
+
+        boolean startsAsEmptyFile() {
+            return syncedFiles().filter(BoundTree::isEmptyFile).isPresent();
         }
 
         Optional<BoundTree> syncedFiles() {
@@ -39,7 +56,13 @@ final class BindResolver {
         }
     }
 
-    BindResolver(BindSources paths, BindNames names, DeployedBinds deployed, WorkTree project) {
+    BindResolver(
+            BindSources paths,
+            BindNames names,
+            DeployedBinds deployed,
+            WorkTree project,
+            Predicate<BindSource> hasOneTask) {
+        this.hasOneTask = hasOneTask;
         this.paths = paths;
         this.names = names;
         this.deployed = deployed;
@@ -102,7 +125,11 @@ final class BindResolver {
                 .max(Comparator.comparing(BindSource::path));
         if (volumeRoot.isEmpty()
                 || (bound && (source.hasExplicitBindMode("upload") || source.hasExplicitBindMode("node")))) {
-            return new Resolved(source, classifier.classify(source), source);
+            return new Resolved(source, classifyNewPath(source), source);
+        }
+        if (hasVolume(source) && deployed.isFileVolume(names.volume(source), source.path())) {
+            return new Resolved(
+                    source, classifier.fileVolume(source, SingleFiles.ofExistingVolume(source, bound)), source);
         }
         var volume = volumeRoot.get();
         var subpath = volume.path().relativize(source.path()).toString();
@@ -117,6 +144,14 @@ final class BindResolver {
                 deployed.isMounted(names.volume(volume)));
         var outcome = classifier.classify(source, history);
         return new Resolved(source, outcome, outcome instanceof Outcome.Volume ? volume : source);
+    }
+
+    private Outcome classifyNewPath(BindSource source) throws BindProblem {
+        boolean needsAnyNode = !hasOneTask.test(source) || deployed.hasWritableCopies(names.config(source));
+        Optional<SingleFiles.Content> file = SingleFiles.ofNewPath(source, needsAnyNode);
+        return file.isPresent() && deployed.supportsSync()
+                ? classifier.fileVolume(source, file.get())
+                : classifier.classify(source);
     }
 
     /**
@@ -140,6 +175,9 @@ final class BindResolver {
      */
     private void shareOuterVolume(Resolved bind, SortedMap<Path, Resolved> resolved) {
         var source = bind.source();
+        if (bind.startsAsEmptyFile() || (bind.isFileVolume() && source.hasExplicitBindMode("sync"))) {
+            return;
+        }
         var files = bind.outcome() instanceof Outcome.Upload(var tree)
                         && source.writable()
                         && !source.hasExplicitBindMode("upload")
@@ -167,6 +205,11 @@ final class BindResolver {
                     && !source.hasExplicitBindMode("upload")) {
                 warnings.add("until every manager is upgraded, writes to " + source.name()
                         + " are lost when a task is replaced");
+            }
+            if (bind.isFileVolume() && PathHints.isNamedLikeDatabase(source.path())) {
+                warnings.add(
+                        "only " + source.name() + " is kept, not a -wal or -journal file beside it; to survive a crash,"
+                                + " an SQLite database needs a bind of its directory");
             }
             var name = names.volume(source);
             if (!bound.contains(source) && !deployed.isMounted(name)) {

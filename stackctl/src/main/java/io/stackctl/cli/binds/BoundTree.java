@@ -47,7 +47,7 @@ final class BoundTree {
     private final BindSource source;
     private final Rules rules;
 
-    /** Directories and links, by path in the archive. */
+    /** Directories, links and generated empty files, by path in the archive. */
     private final TreeMap<String, ArchiveEntry> entries = new TreeMap<>();
 
     private final TreeMap<String, Path> files = new TreeMap<>();
@@ -80,14 +80,25 @@ final class BoundTree {
         return tree;
     }
 
+    /** Returns an empty file, whatever the client has at the source's path. */
+    static BoundTree emptyFile(BindSource source, int mode) {
+        var tree = new BoundTree(source, new Rules(List.of(), _ -> false, _ -> false, List.of()));
+        tree.entries.put(ArchiveEntry.ROOT, regular(ArchiveEntry.ROOT, mode, new byte[0]));
+        return tree;
+    }
+
+    boolean isEmptyFile() {
+        return entries.get(ArchiveEntry.ROOT) instanceof ArchiveEntry.Regular;
+    }
+
     /**
      * Merges the trees of several paths under {@code directory}. In {@code trees}, parent directories must come first.
      */
-    static BoundTree union(BindSource directory, List<BoundTree> trees) {
-        var union = new BoundTree(directory, trees.getFirst().rules);
+    static BoundTree union(BindSource source, Path directory, List<BoundTree> trees) {
+        var union = new BoundTree(source, trees.getFirst().rules);
         for (var tree : trees) {
             var prefix = Path.of(ArchiveEntry.ROOT);
-            for (var part : directory.path().relativize(tree.source.path())) {
+            for (var part : directory.relativize(tree.source.path())) {
                 if (!(union.entries.get(prefix.toString()) instanceof ArchiveEntry.Directory)) {
                     union.entries.put(
                             prefix.toString(), new ArchiveEntry.Directory(prefix.toString(), MOUNT_POINT_MODE));
@@ -110,7 +121,7 @@ final class BoundTree {
                     case ArchiveEntry.Directory directory ->
                         new ArchiveEntry.Directory(relocate.apply(name), directory.mode());
                     case ArchiveEntry.Link link -> new ArchiveEntry.Link(relocate.apply(name), link.target());
-                    case ArchiveEntry.Regular file -> throw new IllegalStateException("not packed yet: " + file.path());
+                    case ArchiveEntry.Regular file -> regular(relocate.apply(name), file.mode(), new byte[0]);
                 }));
         tree.files.forEach((name, file) -> files.put(relocate.apply(name), file));
     }
@@ -207,7 +218,7 @@ final class BoundTree {
     }
 
     boolean isDirectory() {
-        return entries.containsKey(ArchiveEntry.ROOT);
+        return entries.get(ArchiveEntry.ROOT) instanceof ArchiveEntry.Directory;
     }
 
     /** Whether the tree has nothing but directories and placeholder files. */

@@ -5,6 +5,8 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.SourceLabel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +71,19 @@ public record DeployedBinds(
     boolean isMounted(String volume, String subpath) {
         return mounts().anyMatch(mount ->
                 mount.name().equals(Optional.of(volume)) && mount.subpath().equals(Optional.of(subpath)));
+    }
+
+    /** Whether the volume replaces a single file. If its labels are unknown, the local path decides. */
+    boolean isFileVolume(String volume, Path path) {
+        Map<String, String> labels = mounts().filter(mount -> mount.name().equals(Optional.of(volume)))
+                .<Map<String, String>>map(MountSpec.Volume::labels)
+                .findFirst()
+                .orElse(volumes.getOrDefault(volume, Map.of()));
+        if (SourceLabel.of(labels).isPresent()) {
+            return labels.containsKey(SourceLabel.FILE_LABEL);
+        }
+        return Files.isRegularFile(path)
+                || (Files.notExists(path) && (SingleFiles.isState(path) || PathHints.isNamedLikeFile(path)));
     }
 
     /** Whether the config's files are written to a volume. */

@@ -17,6 +17,8 @@ final class PathHints {
     private static final Pattern FILE =
             Pattern.compile("(?i)[^.].*\\.(conf|cnf|cfg|ini|ya?ml|json|toml|xml|properties|env|sql|sh|py|js|php|html"
                     + "|txt|pem|crt|key|template|sock|log|sqlite3?)|\\.env(\\..*)?|Caddyfile|Dockerfile");
+    private static final Pattern CONFIGURATION =
+            Pattern.compile("(?i).*\\.(conf|cnf|env|sql|sh|py|js|html|css|pem|crt|key|template)|\\.env\\..*|Caddyfile");
     private static final Pattern DATA = Pattern.compile(
             "(?i)(.*[-_.])?(data|pgdata|db|database|storage|uploads|logs?|backups?|downloads|media|cache|state|letsencrypt)");
     private static final Pattern DATA_TARGET =
@@ -41,6 +43,15 @@ final class PathHints {
         return FILE.matcher(name(path)).matches();
     }
 
+    /** Whether the name is that of configuration, code or a key, which programs do not write. */
+    static boolean isNamedLikeConfiguration(Path path) {
+        return CONFIGURATION.matcher(name(path)).matches();
+    }
+
+    static boolean isNamedLikeDatabase(Path path) {
+        return DATABASE.matcher(name(path)).matches();
+    }
+
     static boolean isNamedLikeData(Path path) {
         return DATA.matcher(name(path)).matches();
     }
@@ -63,7 +74,7 @@ final class PathHints {
 
     /** Whether the regular file is one that a database or server maintains. */
     static boolean isStateFile(Path file) {
-        if (!DATABASE.matcher(name(file)).matches()) {
+        if (!isNamedLikeDatabase(file)) {
             return STATE_FILES.contains(name(file));
         }
         // DNS zone files end in .db too, so check for the SQLite header. An empty file is a database that was not

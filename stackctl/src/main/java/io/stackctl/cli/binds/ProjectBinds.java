@@ -8,6 +8,7 @@ import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.spec.ConfigSpec;
+import io.stackctl.spec.Mode;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -15,6 +16,7 @@ import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.template.TerminalText;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +88,7 @@ public final class ProjectBinds {
 
     private Result resolve() {
         var project = WorkTree.containing(paths.realDirectory());
-        var resolver = new BindResolver(paths, names, deployed, project);
+        var resolver = new BindResolver(paths, names, deployed, project, this::hasOneTask);
         var bound = paths.of(file, project.root());
         resolved.putAll(resolver.resolve(bound, diagnostics));
         var ownerBySyncedVolume = new TreeMap<Path, String>();
@@ -145,6 +147,13 @@ public final class ProjectBinds {
                 .ifPresent(problem -> diagnostics.add(problem.at(source.span())));
     }
 
+    private boolean hasOneTask(BindSource source) {
+        List<ServiceSpec> users = stack.services().stream()
+                .filter(spec -> !Collections.disjoint(declaredMounts(spec), source.mounts()))
+                .toList();
+        return users.size() == 1 && users.getFirst().mode() instanceof Mode.Replicated(int replicas) && replicas <= 1;
+    }
+
     private List<Mount> declaredMounts(ServiceSpec spec) {
         var service = file.services().get(spec.name().substring(stack.name().length() + 1));
         return service == null ? List.of() : service.mounts();
@@ -187,7 +196,7 @@ public final class ProjectBinds {
                         other.volumeRoot().path().equals(bind.volumeRoot().path()))
                 .flatMap(other -> other.syncedFiles().stream())
                 .toList();
-        return bind.syncedFiles().map(_ -> BoundTree.union(bind.volumeRoot(), parts));
+        return bind.syncedFiles().map(_ -> BoundTree.union(bind.volumeRoot(), bind.volumeDirectory(), parts));
     }
 
     private String configName(BindSource source) throws BindProblem {

@@ -10,6 +10,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.project.SourceLabel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -178,7 +179,7 @@ final class ServiceBinds {
                         .resolve(outer.path().relativize(inner.source().path()));
                 if (innerTargets.stream().noneMatch(target::startsWith)) {
                     addVolume(inner, target.toString(), mount.readOnly());
-                    targets.put(target, true);
+                    targets.put(target, isDirectory(inner));
                 }
             }
         }
@@ -232,6 +233,9 @@ final class ServiceBinds {
                 source.name(),
                 MountSpec.Volume.SHARED_LABEL,
                 "true"));
+        if (bind.isFileVolume()) {
+            volumeLabels.put(SourceLabel.FILE_LABEL, "true");
+        }
         mounts.add(new MountSpec.Volume(
                 Optional.of(names.volume(source)),
                 target,

@@ -96,6 +96,49 @@ class DeployedBindsTest {
     }
 
     @Test
+    void aStateFileKeepsItsVolumeAndLocalContentIsNeverSent() throws IOException {
+        assertThat(deploy("./app.db:/app.db")).singleElement().asString().endsWith("/app.db");
+        var first = last.stack();
+
+        project.write("app.db", "SQLite format 3 with test data");
+        assertThat(resolve("./app.db:/app.db").stack()).isEqualTo(first);
+
+        services = List.of();
+        volumes.replaceAll((_, _) -> Map.of());
+        assertThat(resolve("./app.db:/app.db").stack()).isEqualTo(first);
+        assertThat(last.listing()).anyMatch(line -> line.contains("-wal"));
+    }
+
+    @Test
+    void aFileKeepsItsVolumeWhenItIsSharedMissingOrInsideAnotherBind() throws Exception {
+        var file = project.write("app/state", "x");
+        project.write("app/code", "x");
+        assertThat(deploy("./app/state:/state")).containsExactly("s0:/state=dir.app.state/state");
+        assertThat(files("shop_files.app.state")).containsExactly(".", "./state");
+
+        Files.delete(file);
+        assertThat(deploy("./app/state:/a", "./app/state:/b:ro"))
+                .containsExactly("s0:/a=dir.app.state/state", "s1:/b=dir.app.state/state");
+        assertThat(deploy("./app:/app")).contains("s0:/app/state=dir.app.state/state");
+
+        Files.createDirectory(file);
+        assertThat(resolve("./app/state:/state").diagnostics().errors())
+                .extracting(Diagnostic::message)
+                .containsExactly("`./app/state` is a directory here, but an earlier deploy stored it as a file");
+    }
+
+    @Test
+    void aFileThatSeveralTasksMountOrThatRunsAsAnUploadIsKeptOnlyOnRequest() throws IOException {
+        project.write("settings", "x");
+
+        assertThat(deploy("./settings:/a", "./settings:/b")).isEmpty();
+        assertThat(deploy("./settings:/a")).isEmpty();
+        assertThat(last.listing()).singleElement().asString().contains("`x-bind: sync` keeps writes");
+        assertThat(deploy("{type: bind, source: ./settings, target: /a, x-bind: sync}"))
+                .containsExactly("s0:/a=dir.settings/settings");
+    }
+
+    @Test
     void aClientThatLacksAnUploadOrHasAFileForAVolumeIsRefused() throws IOException {
         var file = project.write("conf/a", "x");
         deploy("./conf:/conf:ro", "./store:/store");

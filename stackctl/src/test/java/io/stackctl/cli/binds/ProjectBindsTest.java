@@ -70,6 +70,11 @@ class ProjectBindsTest {
             data/PG_VERSION | data/ | ./data:/data | volume shop_dir.data (ignored by git)
             data/x data/.gitkeep | data/x | ./data:/data | volume shop_dir.data (its contents are ignored by git)
             nginx.conf | | ./nginx.conf:/etc/nginx/nginx.conf | uploaded (1 file, 1B); each task writes to its own copy
+            | | ./acme.json:/etc/traefik/acme.json | (keeps what tasks write); no content is sent
+            | | ./graph.db:/data | (missing here)
+            state.json | | ./state.json:/app/state.json | (keeps what tasks write); uploaded (1 file
+            x | | {type: bind, source: ./x, target: /x, x-bind: data} | x in volume shop_dir.x (keeps what tasks write); no content
+            acme.json | | {type: bind, source: ./acme.json, target: /x, x-bind: sync} | (keeps what tasks write); uploaded (1 file
             app.env | *.env | ./app.env:/app/.env | uploaded (1 file
             dist/a dist/b | dist | ./dist:/site:ro | uploaded (2 files
             dist/a | dist/* | ./dist:/site:ro | uploaded (1 file
@@ -107,7 +112,7 @@ class ProjectBindsTest {
             | | {type: bind, source: ./x, target: /x, bind: {create_host_path: false}} | does not exist
             | | {type: bind, source: ./x, target: /x, x-bind: upload} | does not exist
             | | {type: bind, source: ./x, target: /x, x-bind: node} | needs an absolute source
-            x | | {type: bind, source: ./x, target: /x, x-bind: data} | needs a directory
+            ../x | | {type: bind, source: ROOT/x, target: /x, x-bind: data} | needs a directory
             """)
     void aDoubtfulBindIsRefusedAtItsLine(ArgumentsAccessor row) throws IOException {
         assertRefused(resolve(row), row.getString(3));
@@ -120,7 +125,10 @@ class ProjectBindsTest {
             project.write(name, "x");
         }
         project.write(".gitignore", Optional.ofNullable(row.getString(1)).orElse(""));
-        return project.resolve(row.getString(2).startsWith("{") ? row.getString(2) : "'" + row.getString(2) + "'");
+        return project.resolve(
+                row.getString(2).startsWith("{")
+                        ? row.getString(2).replace("ROOT", root.toString())
+                        : "'" + row.getString(2) + "'");
     }
 
     @Test

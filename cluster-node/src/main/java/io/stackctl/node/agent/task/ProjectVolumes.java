@@ -14,6 +14,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.archive.Manifest;
+import io.stackctl.spec.project.SourceLabel;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
@@ -178,6 +179,10 @@ final class ProjectVolumes {
                         Kind.BROKEN, "config " + file.reference().name() + " is missing"));
         appliedArchives.put(name(mount), file.content());
         return change(context, mount, volume -> {
+            if (mount.labels().containsKey(SourceLabel.FILE_LABEL)
+                    && ProjectSync.wouldEmptyFile(volume, content.toArray())) {
+                return;
+            }
             var reference = file.reference();
             var owner = new PinnedFile.Owner(
                     Integer.parseUnsignedInt(reference.uid()), Integer.parseUnsignedInt(reference.gid()));

@@ -4,6 +4,7 @@ import io.stackctl.node.agent.volume.SyncJournal.Version;
 import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.ArchiveLimits;
 import io.stackctl.spec.archive.Manifest;
+import io.stackctl.wire.ArchiveCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,10 @@ import java.util.Optional;
  * sent to the cluster) into the volume that replaces the copy.
  */
 public final class CopyImport {
+    /** What the volume of a single file has if the project sends no content. */
+    private static final ArchiveEntry EMPTY_FILE =
+            new ArchiveEntry.Regular(ArchiveEntry.ROOT, 0, 0, ArchiveCodec.digest(new byte[0]));
+
     private final VolumeWriter volume;
     private final Version uploaded;
     private final String destination;
@@ -118,6 +123,7 @@ public final class CopyImport {
             }
             var original = uploaded.entryAt(entry.path()).filter(old -> !(old instanceof ArchiveEntry.Directory));
             boolean canUseOriginalName = !VolumeWriter.exists(directory, name)
+                    || (entry.path().equals(ArchiveEntry.ROOT) && directory.hasMatchingEntry(name, EMPTY_FILE))
                     || (original.isPresent() && directory.hasMatchingEntry(name, original.get()));
             VolumeWriter.put(
                     directory,

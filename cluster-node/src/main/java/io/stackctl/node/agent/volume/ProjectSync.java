@@ -66,6 +66,29 @@ public final class ProjectSync {
         }
     }
 
+    /**
+     * Whether a sync would put an empty file in place of the one that a single file's volume has. A client sends an empty
+     * file if it has no content for the volume.
+     */
+    public static boolean wouldEmptyFile(VolumeWriter volume, byte[] archive) throws IOException, InvalidArchive {
+        if (!(Manifest.read(archive).entries().getLast() instanceof ArchiveEntry.Regular file) || file.size() > 0) {
+            return false;
+        }
+        if (!VolumeWriter.exists(volume.root(), VolumeWriter.name(file.path()))) {
+            return false;
+        }
+        try (var directory = volume.directory(SyncJournal.NAME, true)) {
+            return !hasSameContent(new SyncJournal(directory).versions(), file);
+        }
+    }
+
+    private static boolean hasSameContent(List<Version> versions, ArchiveEntry entry) {
+        return versions.stream()
+                .allMatch(version -> version.entryAt(entry.path())
+                        .filter(old -> withoutMode(old).equals(withoutMode(entry)))
+                        .isPresent());
+    }
+
     private static boolean isReserved(String path) {
         return (path + "/").startsWith("./" + SyncJournal.NAME + "/");
     }
@@ -113,11 +136,7 @@ public final class ProjectSync {
         if (isReserved(entry.path())) {
             return;
         }
-        boolean sameContent = previousVersions.stream()
-                .allMatch(version -> version.entryAt(entry.path())
-                        .filter(old -> withoutMode(old).equals(withoutMode(entry)))
-                        .isPresent());
-        if (!sameContent && !entry.path().equals(ArchiveEntry.ROOT)) {
+        if (!hasSameContent(previousVersions, entry) && !entry.path().equals(ArchiveEntry.ROOT)) {
             write(entry, content);
         }
         updateAttributes(entry);

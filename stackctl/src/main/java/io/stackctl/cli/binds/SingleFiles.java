@@ -1,0 +1,99 @@
+package io.stackctl.cli.binds;
+
+import io.stackctl.cli.binds.BindSource.Origin;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Decides whether a bound file gets a volume of its own, which keeps what tasks write to it. A volume ties its tasks to
+ * one node and is not encrypted, so configuration that merely lacks {@code :ro} stays an upload.
+ */
+final class SingleFiles {
+    private SingleFiles() {}
+
+    /** What the project sends to a file's volume. */
+    enum Content {
+        /** An empty file, which never replaces what the volume has. */
+        EMPTY,
+        LOCAL_FILE
+    }
+
+    /**
+     * Classifies a path without a volume. Returns empty if it is not a file or needs no volume.
+     *
+     * @param needsAnyNode whether several tasks mount the path, or it already runs as an upload
+     */
+    static Optional<Content> ofNewPath(BindSource source, boolean needsAnyNode) throws BindProblem {
+        if (source.origin() == Origin.ABSOLUTE || !isFile(source)) {
+            return Optional.empty();
+        }
+        Optional<String> choice = source.explicitBindMode();
+        if (choice.isPresent()) {
+            return explicit(choice.get());
+        }
+        if (!source.writable() || source.origin() == Origin.HOME) {
+            return Optional.empty();
+        }
+        if (isState(source.path())) {
+            // Local state may be a developer's test data, so the user must choose whether to send it.
+            return source.path().toFile().length() == 0 ? Optional.of(Content.EMPTY) : Optional.empty();
+        }
+        return needsAnyNode || isConfiguration(source) ? Optional.empty() : Optional.of(Content.LOCAL_FILE);
+    }
+
+    /** Classifies a file that has a volume. {@code boundDirectly} is false if only a directory around it is bound. */
+    static Content ofExistingVolume(BindSource source, boolean boundDirectly) throws BindProblem {
+        if (!boundDirectly) {
+            return Content.EMPTY;
+        }
+        if (Files.isDirectory(source.path())) {
+            throw BindProblem.invalid(
+                    "`" + source.name() + "` is a directory here, but an earlier deploy stored it as a file",
+                    "replace the directory with a file, or give it another name");
+        }
+        boolean isSent = source.origin() == Origin.PROJECT && Files.exists(source.path()) && !isState(source.path());
+        return source.explicitBindMode()
+                .flatMap(SingleFiles::explicit)
+                .orElse(isSent ? Content.LOCAL_FILE : Content.EMPTY);
+    }
+
+    /**
+     * The mode of an empty file. It must not depend on the client, and the image's user is unknown. Traefik refuses a
+     * certificate store that others can read.
+     */
+    static int emptyFileMode(Path path) {
+        return PathHints.name(path).equals("acme.json") ? 0600 : 0666;
+    }
+
+    private static Optional<Content> explicit(String choice) {
+        return switch (choice) {
+            case "data" -> Optional.of(Content.EMPTY);
+            case "sync" -> Optional.of(Content.LOCAL_FILE);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Git usually ignores state files, so a fresh checkout lacks them. */
+    private static boolean isFile(BindSource source) {
+        Path path = source.path();
+        if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
+            boolean targetsAreFiles = source.mounts().stream()
+                    .allMatch(mount -> PathHints.name(Path.of(mount.target())).contains("."));
+            return isState(path)
+                    && targetsAreFiles
+                    && (source.isCreatedIfMissing() || source.hasExplicitBindMode("data"));
+        }
+        return Files.isRegularFile(path);
+    }
+
+    static boolean isState(Path path) {
+        return PathHints.isStateFile(path) || PathHints.name(path).endsWith(".log");
+    }
+
+    private static boolean isConfiguration(BindSource source) {
+        return PathHints.isNamedLikeConfiguration(source.path())
+                || source.mounts().stream().allMatch(mount -> PathHints.isConfigurationTarget(Path.of(mount.target())));
+    }
+}
