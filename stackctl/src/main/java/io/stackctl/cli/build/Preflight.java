@@ -76,8 +76,8 @@ final class Preflight {
                 .toList();
         var assumed = request.withStack(request.stack().withServices(services));
         // If the request must match a reviewed plan, skip that comparison here: the plan names the real images, not the
-        // assumed ones.
-        return request.settings().plan().isEmpty() ? assumed : assumed.forPreliminaryPlan();
+        // assumed ones. A tag that cannot be resolved is no error yet, because the local engine may have the image.
+        return request.settings().needsFinalImages() ? assumed.forPreliminaryPlan() : assumed;
     }
 
     private static ServiceSpec withAssumedImages(

@@ -98,8 +98,7 @@ public final class ProjectImages {
         }
 
         var built = targets.isEmpty() ? request : build(file, targets, request);
-        if (shouldUpload
-                && !(preflight.isConclusive() && request.settings().plan().isEmpty())) {
+        if (shouldUpload && (!preflight.isConclusive() || request.settings().needsFinalImages())) {
             var _ = preflight.check(pinToUploadedImages(built, uploads, false));
         }
         // Uploads come last, because managers delete an uploaded image if no deploy uses it soon.

@@ -127,6 +127,11 @@ public final class Requests {
                     plan, onFailure, revisionsToKeep, canary, inheritsPorts, renew, timeout, strictImages);
         }
 
+        /** Whether the managers would refuse the request while its images are not built or uploaded yet. */
+        public boolean needsFinalImages() {
+            return strictImages || !plan.isEmpty();
+        }
+
         public DeploySettings withStrictImages(boolean strict) {
             return new DeploySettings(
                     plan, onFailure, revisionsToKeep, canary, inheritsPorts, renewAnonymousVolumes, timeout, strict);
