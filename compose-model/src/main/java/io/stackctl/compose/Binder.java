@@ -1,17 +1,19 @@
 package io.stackctl.compose;
 
 import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Binds a normalized tree to the model. Binding cannot fail, because earlier phases have validated the structure. */
 final class Binder {
     private Binder() {}
 
-    static ComposeFile bind(Yaml.Mapping file, Environment environment, Reading reading) {
+    static ComposeFile bind(Yaml.Mapping file, Function<Span, Environment> environment, Reading reading) {
         ValueReader reader = ValueReader.of(file);
         return new ComposeFile(
                 file,

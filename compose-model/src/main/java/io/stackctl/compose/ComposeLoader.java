@@ -4,10 +4,15 @@ import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.yaml.Source;
+import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Loads compose files into one validated model. Each phase reports every problem it finds and passes the valid parts
@@ -21,6 +26,8 @@ public final class ComposeLoader {
 
     /** Whether all files could be read. If not, unresolved references are not reported. */
     private boolean complete = true;
+
+    private Map<Source, Environment> environments = Map.of();
 
     private ComposeLoader(Environment environment, Files files, Reading reading) {
         this.environment = environment;
@@ -55,7 +62,8 @@ public final class ComposeLoader {
      */
     public static Loaded load(List<String> names, Environment environment, Files files, Reading reading) {
         ComposeLoader loader = new ComposeLoader(environment, files, reading);
-        Optional<ComposeFile> file = loader.merge(names, true).map(tree -> Binder.bind(tree, environment, reading));
+        Optional<ComposeFile> file =
+                loader.merge(names, true).map(tree -> Binder.bind(tree, loader::environmentAt, reading));
         file.filter(_ -> loader.complete).ifPresent(found -> {
             CrossCheck.check(found, files, loader.reading, loader.diagnostics);
             KeyEffects.report(found.tree(), loader.reading, loader.diagnostics);
@@ -78,10 +86,23 @@ public final class ComposeLoader {
         return new Shown(tree.filter(_ -> !found.hasErrors()), found);
     }
 
-    private Optional<Yaml.Mapping> merge(List<String> names, boolean interpolate) {
-        List<String> fileNames = names.stream()
+    static SortedMap<String, List<String>> serviceProfiles(List<String> names, Environment environment, Files files) {
+        ComposeLoader loader = new ComposeLoader(environment, files, Reading.PROJECT);
+        List<String> fileNames = split(names);
+        return new Composition(files, Reading.PROJECT, true, loader.diagnostics)
+                .compose(fileNames, loader.directory(fileNames), environment)
+                .map(Profiles::byService)
+                .orElseGet(TreeMap::new);
+    }
+
+    private static List<String> split(List<String> names) {
+        return names.stream()
                 .flatMap(name -> Arrays.stream(name.split(",", -1)))
                 .toList();
+    }
+
+    private Optional<Yaml.Mapping> merge(List<String> names, boolean interpolate) {
+        List<String> fileNames = split(names);
         if (fileNames.isEmpty()) {
             diagnostics.add(Diagnostic.withoutPosition(Code.NO_COMPOSE_FILE, "no compose file specified")
                     .withLabel("specify a file with `-c docker-compose.yml`"));
@@ -93,11 +114,17 @@ public final class ComposeLoader {
         Composition composition = new Composition(files, reading, interpolate, diagnostics);
         Optional<Yaml.Mapping> merged = composition.compose(fileNames, directory(fileNames), environment);
         complete = composition.isComplete();
+        environments = composition.environments();
         return merged.map(file -> Profiles.select(file, environment))
                 .map(file -> reading == Reading.PROJECT
                         ? ProjectTranslator.apply(file, composition.context(directory(fileNames), environment))
                         : file)
                 .map(file -> AwaitedServices.apply(file, diagnostics));
+    }
+
+    /** In a project, an included file also has the variables of its own env files. */
+    private Environment environmentAt(Span span) {
+        return reading == Reading.PROJECT ? environments.getOrDefault(span.source(), environment) : environment;
     }
 
     private String path(String name) {

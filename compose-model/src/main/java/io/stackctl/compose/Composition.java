@@ -3,11 +3,14 @@ package io.stackctl.compose;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.yaml.Source;
 import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,6 +25,7 @@ final class Composition {
     private final Diagnostics.Collector diagnostics;
     private final ComposeReader reader;
     private final Merger merger;
+    private final Map<Source, Environment> environments = new HashMap<>();
     private boolean complete = true;
     private int filesRead;
 
@@ -95,6 +99,11 @@ final class Composition {
                         : file);
     }
 
+    /** Returns the variables that each file was read with. */
+    Map<Source, Environment> environments() {
+        return environments;
+    }
+
     /** Returns the context for the phases that run after merging. */
     Context context(String directory, Environment environment) {
         return new Context(ComposeVersion.LATEST, reading, directory, environment, files, diagnostics);
@@ -114,6 +123,7 @@ final class Composition {
             complete = false;
             return Optional.empty();
         }
+        environments.put(file.get().root().span().source(), environment);
         Yaml.Mapping root = reading != Reading.DOCKER_STACK
                 ? file.get().tags().pruneReset(file.get().root())
                 : file.get().root();

@@ -4,10 +4,12 @@ import io.stackctl.compose.model.FileObject;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Network;
 import io.stackctl.compose.model.Volume;
+import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Binds top-level networks, volumes, secrets and configs. */
 final class ObjectBinder {
@@ -47,7 +49,7 @@ final class ObjectBinder {
                 volume.flag(ObjectNormalizer.DISPOSABLE));
     }
 
-    static FileObject fileObject(Yaml.Key key, ValueReader object, Environment environment) {
+    static FileObject fileObject(Yaml.Key key, ValueReader object, Function<Span, Environment> environment) {
         Optional<Located<String>> variable = object.located("environment");
         return new FileObject(
                 key.name(),
@@ -56,8 +58,10 @@ final class ObjectBinder {
                 object.located("name"),
                 object.located("file"),
                 object.located("content")
-                        .or(() -> variable.flatMap(
-                                name -> environment.get(name.value()).map(text -> new Located<>(text, name.span())))),
+                        .or(() -> variable.flatMap(name -> environment
+                                .apply(name.span())
+                                .get(name.value())
+                                .map(text -> new Located<>(text, name.span())))),
                 variable,
                 object.located("driver"),
                 object.pairs("driver_opts"),

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.regex.Pattern;
 
 /** Finds the compose files of a project when the command line names none, as {@code docker compose} does. */
@@ -92,6 +93,15 @@ public final class ProjectFiles {
                         .replaceFirst("^[_-]+", ""))
                 .filter(usable ->
                         !usable.isEmpty() && !diagnostics.toDiagnostics().hasErrors());
+    }
+
+    /**
+     * Returns the profiles of every service in the files, active or not, by the service's name in the stack. Errors in the
+     * files are ignored, so the result is complete only for files that load.
+     */
+    public static SortedMap<String, List<String>> serviceProfiles(
+            List<String> names, Environment environment, Files files) {
+        return ComposeLoader.serviceProfiles(names, environment, files);
     }
 
     private static Optional<String> firstExisting(List<String> names, String prefix, Files files) {

@@ -197,6 +197,11 @@ final class ContentPlanner {
     }
 
     private void keepOrPrune(ContentRow row) {
+        if (draft.skipped().usesContent(kind, row.name())) {
+            draft.steps.add(new PlanStep.Keep(row.subject(), PlanStep.Keep.Reason.UNCHANGED));
+            addToRevision(row.id());
+            return;
+        }
         // Compose files do not declare the configs that store uploaded bind mounts (archives), so an archive is removed
         // with the last bind mount that uses it.
         boolean unusedArchive = ArchiveConfigs.isArchive(row.version()) && !isUsedByOrphanedService(row.name());

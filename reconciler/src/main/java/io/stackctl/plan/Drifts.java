@@ -22,6 +22,9 @@ final class Drifts {
     }
 
     private void compare(String name, SpecKey deployed) {
+        if (draft.context().origin().skips(draft.spec().name() + "_" + name)) {
+            return; // This deploy does not revert the service's drift.
+        }
         draft.state()
                 .services()
                 .get(deployed.service())

@@ -103,7 +103,10 @@ final class NetworkPlanner {
 
     private void keepOrPrune(Network network) {
         var subject = Subject.of(network);
-        if (draft.options().prune()) {
+        if (draft.skipped().usesNetwork(network.name())) {
+            draft.networks.add(network.id());
+            draft.steps.add(new PlanStep.Keep(subject, PlanStep.Keep.Reason.UNCHANGED));
+        } else if (draft.options().prune()) {
             draft.steps.add(new PlanStep.Remove(subject, 0, PlanStep.Remove.Reason.PRUNED));
         } else {
             draft.networks.add(network.id());

@@ -30,6 +30,7 @@ final class PlanDraft {
     private final Optional<Stack> stack;
     private final StackId stackId;
     private final Optional<StackId> owner;
+    private final SkippedServices skipped;
     private final TreeMap<ServiceId, SpecVersion> highestVersions = new TreeMap<>();
 
     final List<PlanStep> steps = new ArrayList<>();
@@ -81,6 +82,11 @@ final class PlanDraft {
         this.stackId =
                 stack.map(Stack::id).orElseGet(() -> new StackId(context.ids().next()));
         this.owner = owner.orElseGet(() -> Optional.of(stackId));
+        this.skipped = new SkippedServices(this);
+    }
+
+    SkippedServices skipped() {
+        return skipped;
     }
 
     /** The current state, without the plan's changes. */

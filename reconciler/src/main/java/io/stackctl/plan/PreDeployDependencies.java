@@ -181,6 +181,8 @@ public final class PreDeployDependencies {
     }
 
     private Optional<SpecKey> key(String shortName) {
-        return Optional.ofNullable(release.revision().services().get(shortName));
+        return Optional.ofNullable(release.revision().services().get(shortName))
+                .filter(key ->
+                        !release.revision().origin().skips(state.spec(key).name()));
     }
 }

@@ -144,7 +144,9 @@ final class ServicePlanner {
     }
 
     private void keepOrPrune(Service live) {
-        if (draft.options().prune()) {
+        if (draft.skipped().contains(live)) {
+            draft.skipped().keep(live);
+        } else if (draft.options().prune()) {
             int tasks = (int) draft.state()
                     .tasks()
                     .of(live.id())

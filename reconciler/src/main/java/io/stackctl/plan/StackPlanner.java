@@ -215,6 +215,6 @@ public final class StackPlanner {
                 deferred,
                 "",
                 deadline(draft),
-                context.origin());
+                draft.skipped().origin());
     }
 }

@@ -106,6 +106,10 @@ public final class WaitingRevision {
             return;
         }
         var live = found.get();
+        if (release.revision().origin().skips(live.name())) {
+            planner.draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
+            return;
+        }
         var running = state.spec(live);
         // A spec version newer than the revision's must come from scaling, the only change that is accepted while
         // pre-deploy commands run.

@@ -42,6 +42,10 @@ final class ProjectOrder {
     }
 
     private boolean blocksUpdate(Dependency dependency) {
+        if (release.undecided()
+                && release.revision().origin().skips(dependency.service().name())) {
+            return false;
+        }
         return hasRolledBackAlone(dependency) || !DependencyConditions.isMetInProject(draft, dependency);
     }
 

@@ -4,6 +4,7 @@ import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.Planned;
@@ -123,7 +124,9 @@ final class ReleaseTransitions {
     }
 
     private static StackRevision.Result result(Release release) {
-        var services = release.services().toList();
+        var services = release.services()
+                .filter(service -> !isPausedOutside(release, service))
+                .toList();
         if (services.stream().anyMatch(service -> service.progress() instanceof Progress.Rolling)) {
             return StackRevision.Result.ROLLING;
         }
@@ -167,7 +170,26 @@ final class ReleaseTransitions {
                         !live.spec().equals(key) && release.changes(live.id()) && !release.controlsRolloutOf(live))
                 .map(Service::spec)
                 .orElse(key));
+        services.replaceAll((_, key) -> settledKey(release, key));
         return release.revision().withServices(services);
+    }
+
+    /** A service that is paused outside the release is recorded as it last settled; its unfinished update becomes drift. */
+    private static SpecKey settledKey(Release release, SpecKey key) {
+        Optional<Service> live = release.service(key.service());
+        if (live.isEmpty() || !isPausedOutside(release, live.get())) {
+            return key;
+        }
+        return release.rollbackTarget()
+                .flatMap(settled -> Release.key(settled, key.service()))
+                .orElse(key);
+    }
+
+    /** Whether a partial deploy skipped the service, and need not wait for it. A canary still needs a promotion or an abort. */
+    private static boolean isPausedOutside(Release release, Service service) {
+        return release.revision().origin().skips(service.name())
+                && service.progress() instanceof Progress.Paused
+                && service.canary().isEmpty();
     }
 
     private static Change replaceCurrent(Release release, StackRevision current) {

@@ -18,7 +18,9 @@ import io.stackctl.cli.commands.service.AttachCommand;
 import io.stackctl.cli.commands.service.ExecCommand;
 import io.stackctl.cli.commands.service.LogsCommand;
 import io.stackctl.cli.commands.service.PortForwardCommand;
+import io.stackctl.cli.commands.service.RestartCommand;
 import io.stackctl.cli.commands.service.RunCommand;
+import io.stackctl.cli.commands.service.ScaleServicesCommand;
 import io.stackctl.cli.commands.service.ServiceCommands;
 import io.stackctl.cli.commands.stack.AbortCommand;
 import io.stackctl.cli.commands.stack.DeployCommand;
@@ -68,6 +70,8 @@ public final class Commands {
             leaf(AbortCommand::new, "abort"),
             leaf(StopCommand::new, "stop"),
             leaf(StartCommand::new, "start"),
+            leaf(RestartCommand::new, "restart"),
+            leaf(ScaleServicesCommand::new, "scale"),
             leaf(RebalanceCommand::new, "rebalance"),
             REMOVE,
             LIST_STACKS,

@@ -5,6 +5,7 @@ import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.diagnostic.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
@@ -54,7 +55,9 @@ final class UsageErrors {
             return "stackctl: unknown command: " + spec.qualifiedName() + " " + argument
                     + didYouMean(argument, spec.subcommands().keySet());
         }
-        return argumentCountMessage(spec);
+        Optional<String> hint =
+                spec.userObject() instanceof ProjectCommand command ? command.extraArgumentHint() : Optional.empty();
+        return argumentCountMessage(spec) + hint.map(line -> "\n" + line).orElse("");
     }
 
     private static String missingArgumentMessage(MissingParameterException error) {

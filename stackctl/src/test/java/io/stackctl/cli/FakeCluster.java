@@ -73,6 +73,7 @@ import io.stackctl.wire.proto.WatchStackRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -81,6 +82,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FakeCluster implements AutoCloseable {
     /** Errors that Deploy calls return, in order, before one succeeds. */
     public final List<Status> deployFailures = new CopyOnWriteArrayList<>();
+
+    volatile Optional<Status> planFailure = Optional.empty();
 
     /** Errors that UpdateNode calls return, in order, before one succeeds. */
     final List<Status> nodeUpdateFailures = new CopyOnWriteArrayList<>();
@@ -275,7 +278,7 @@ public final class FakeCluster implements AutoCloseable {
         @Override
         public void planStack(DeployRequest request, StreamObserver<PlanMessage> to) {
             deploys.add(request);
-            respond(to, plan);
+            planFailure.ifPresentOrElse(status -> to.onError(status.asException()), () -> respond(to, plan));
         }
 
         @Override

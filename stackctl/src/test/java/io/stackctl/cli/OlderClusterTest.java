@@ -6,6 +6,7 @@ import io.stackctl.spec.AnonymousVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,5 +67,24 @@ class OlderClusterTest {
                 .asString()
                 .contains("demo_files.conf")
                 .doesNotContain("demo_dir.conf", AnonymousVolumes.LABEL);
+    }
+
+    @Test
+    void servicesAreSkippedOnlyIfThatMattersAndThenTheDeployIsRefused() throws IOException {
+        cluster.guarded = true;
+        cluster.services.add(Samples.service("tool").build());
+        var project = Path.of(
+                file(
+                        "name: demo\nservices: {web: {image: 'app:1', pull_policy: always}, tool: {image: 'app:1', profiles: [tools]}}"));
+
+        for (String option : List.of("--prune", "--service=web")) {
+            assertThat(CommandRun.inProject(cluster, project, "", "deploy", "-d", "--project", option)
+                            .err())
+                    .contains("would ignore skipped_services");
+        }
+        assertThat(cluster.deploys).isEmpty();
+        assertThat(CommandRun.inProject(cluster, project, "", "deploy", "-d", "--project")
+                        .code())
+                .isZero();
     }
 }

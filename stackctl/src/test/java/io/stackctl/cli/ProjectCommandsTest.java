@@ -127,4 +127,14 @@ class ProjectCommandsTest {
         assertThat(cluster.operations.requested).isEmpty();
         assertThat(run("stop -d demo_web").code()).isZero();
     }
+
+    @Test
+    void logsTakesSeveralNames() {
+        assertThat(run("logs web db demo_db").code()).isZero();
+        assertThat(cluster.logsRequested.getLast().getTargetsList()).containsExactly("demo_web", "demo_db");
+        assertThat(run("logs web demo").code()).isZero();
+        assertThat(cluster.logsRequested.getLast().getTargetsList())
+                .containsExactly("demo_web", "demo_db", "demo_my-app");
+        assertThat(run("logs web nothing").err()).contains("no such task or service: nothing");
+    }
 }

@@ -2,6 +2,8 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status;
+import io.stackctl.cluster.StackRevision;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,6 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -73,7 +78,8 @@ class ProjectImagesTest {
     private CommandRun run(String command, String compose) throws IOException {
         var file = Files.writeString(directory.resolve("compose.yml"), compose);
         var variables = Map.of("PATH", directory + ":/usr/bin:/bin", "TMPDIR", directory.toString());
-        return CommandRun.withVariables(cluster, variables, command, "--project", "-c", file.toString(), "demo");
+        var line = Stream.concat(Stream.of(command.split(" ")), Stream.of("--project", "-c", file.toString(), "demo"));
+        return CommandRun.withVariables(cluster, variables, line.toArray(String[]::new));
     }
 
     private List<String> builds() throws IOException {
@@ -143,5 +149,44 @@ class ProjectImagesTest {
         assertThat(builds().getLast())
                 .contains("--builder=desktop", "docker-image://demo-base")
                 .doesNotContain("--pull");
+    }
+
+    @Test
+    void aPartialDeployBuildsOnlyTheImagesThatItNeeds() throws IOException {
+        var diff = run("diff --service worker --no-deps", """
+                services:
+                  base: {build: .}
+                  db: {build: .}
+                  web: {image: "app:1", depends_on: [db], build: {context: ., additional_contexts: {base: "service:base"}}}
+                  worker: {image: "app:1"}
+                """);
+
+        assertThat(builds()).as(diff.err()).hasSize(2).noneMatch(call -> call.contains("demo-db"));
+        assertThat(lastRequest()).contains("stackctl.internal").doesNotContain("demo_web");
+    }
+
+    @Test
+    void aRefusalPreventsTheBuildUnlessAnotherDeployRunsItsPreDeployCommands() throws IOException {
+        cluster.planFailure = Optional.of(Status.FAILED_PRECONDITION.withDescription("any wording"));
+        assertThat(run("diff", "services: {web: {build: .}}").err()).contains("any wording");
+        assertThat(builds()).isEmpty();
+
+        cluster.revisions.add(new StackRevision(
+                1,
+                Samples.START,
+                "",
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                List.of(),
+                StackRevision.Result.ROLLING,
+                Optional.empty(),
+                Optional.of(new StackRevision.Rest(Optional.empty()))));
+        run("diff", "services: {web: {build: .}}");
+
+        assertThat(builds()).hasSize(1);
     }
 }

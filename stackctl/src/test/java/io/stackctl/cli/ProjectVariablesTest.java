@@ -27,4 +27,30 @@ class ProjectVariablesTest {
                         .out())
                 .contains("app:default", "debug:1");
     }
+
+    @Test
+    void aSecretOfAnIncludedFileComesFromThatFilesVariables(@TempDir Path project) throws IOException {
+        var part = Files.createDirectory(project.resolve("part"));
+        Files.writeString(part.resolve(".env"), "TOKEN=hunter2");
+        Files.writeString(
+                part.resolve("compose.yml"),
+                "services: {web: {image: 'app:1', pull_policy: always, secrets: [token]}}\nsecrets: {token: {environment: TOKEN}}");
+        var file = Files.writeString(project.resolve("compose.yml"), "name: demo\ninclude: [part/compose.yml]");
+
+        try (var cluster = new FakeCluster()) {
+            var deploy = CommandRun.inProject(cluster, file, "", "deploy", "-d", "--project");
+
+            assertThat(deploy.code()).as(deploy.err()).isZero();
+            assertThat(cluster.deploys
+                            .getLast()
+                            .getSecretContents(0)
+                            .getContent()
+                            .toStringUtf8())
+                    .isEqualTo("hunter2");
+            assertThat(CommandRun.inProject(cluster, file, "", "config", "--project")
+                            .out())
+                    .contains("TOKEN")
+                    .doesNotContain("hunter2");
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.cluster.reason;
 
+import java.util.List;
 import java.util.Optional;
 
 /** What created a stack's revision. Its message cannot show that, because users choose it with {@code -m}. */
@@ -9,8 +10,24 @@ public sealed interface RevisionOrigin {
         return Optional.empty();
     }
 
+    /** The full names of the services that the revision's deploy left as they were. */
+    default List<String> skippedServices() {
+        return List.of();
+    }
+
+    default boolean skips(String service) {
+        return skippedServices().contains(service);
+    }
+
     /** A client's deploy, rollback or abort. */
     record Requested() implements RevisionOrigin {}
+
+    /** A client's deploy of only some of the services in its compose files. */
+    record PartialDeploy(List<String> skippedServices) implements RevisionOrigin {
+        public PartialDeploy {
+            skippedServices = List.copyOf(skippedServices);
+        }
+    }
 
     /** An import from a Docker swarm. */
     record Imported() implements RevisionOrigin {}

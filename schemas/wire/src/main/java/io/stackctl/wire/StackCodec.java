@@ -115,12 +115,13 @@ public final class StackCodec {
     public static RevisionOriginMessage originToMessage(RevisionOrigin origin) {
         var kind = switch (origin) {
             case RevisionOrigin.Requested _ -> RevisionOriginMessage.Kind.REQUESTED;
+            case RevisionOrigin.PartialDeploy _ -> RevisionOriginMessage.Kind.PARTIAL_DEPLOY;
             case RevisionOrigin.Imported _ -> RevisionOriginMessage.Kind.IMPORTED;
             case RevisionOrigin.DockerApi _ -> RevisionOriginMessage.Kind.DOCKER_API;
             case RevisionOrigin.ManualChange _ -> RevisionOriginMessage.Kind.MANUAL_CHANGE;
             case RevisionOrigin.AutomaticRollback _ -> RevisionOriginMessage.Kind.AUTOMATIC_ROLLBACK;
         };
-        var message = RevisionOriginMessage.newBuilder().setKind(kind);
+        var message = RevisionOriginMessage.newBuilder().setKind(kind).addAllSkippedServices(origin.skippedServices());
         origin.failedTask().ifPresent(message::setFailedTask);
         return message.build();
     }
@@ -128,6 +129,7 @@ public final class StackCodec {
     private static RevisionOrigin origin(RevisionOriginMessage message) throws DecodeException {
         return switch (message.getKind()) {
             case REQUESTED -> new RevisionOrigin.Requested();
+            case PARTIAL_DEPLOY -> new RevisionOrigin.PartialDeploy(message.getSkippedServicesList());
             case IMPORTED -> new RevisionOrigin.Imported();
             case DOCKER_API -> new RevisionOrigin.DockerApi();
             case MANUAL_CHANGE -> new RevisionOrigin.ManualChange();

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides which images are built, for which platforms and in which order. */
@@ -25,11 +26,13 @@ final class BuildPlan {
     private final ComposeFile file;
     private final StackSpec stack;
     private final List<Node> nodes;
+    private final Predicate<String> needed;
     private final Map<String, String> images = new HashMap<>();
     private final Set<String> visited = new HashSet<>();
     private final Map<String, BuildTarget> byImage = new LinkedHashMap<>();
 
-    private BuildPlan(ComposeFile file, StackSpec stack, List<Node> nodes) {
+    private BuildPlan(ComposeFile file, StackSpec stack, List<Node> nodes, Predicate<String> needed) {
+        this.needed = needed;
         this.file = file;
         this.stack = stack;
         this.nodes = nodes;
@@ -39,12 +42,15 @@ final class BuildPlan {
 
     /**
      * Returns each image once, in build order: a service's image comes after the images of its dependencies, which may
-     * be its base images.
+     * be its base images. An image that is not {@code needed} is included only as the build context of another.
      */
-    static List<BuildTarget> of(ComposeFile file, StackSpec stack, List<Node> nodes) throws CommandException {
-        var plan = new BuildPlan(file, stack, nodes);
+    static List<BuildTarget> of(ComposeFile file, StackSpec stack, List<Node> nodes, Predicate<String> needed)
+            throws CommandException {
+        var plan = new BuildPlan(file, stack, nodes, needed);
         for (var service : file.services().values()) {
-            plan.visit(service);
+            if (needed.test(plan.image(service.name()))) {
+                plan.visit(service);
+            }
         }
         return List.copyOf(plan.byImage.values());
     }
@@ -61,7 +67,7 @@ final class BuildPlan {
             }
         }
         checkFiles(build);
-        var image = images.getOrDefault(stack.name() + "_" + service.name(), "");
+        var image = image(service.name());
         var earlier = byImage.get(image);
         if (earlier == null) {
             byImage.put(image, new BuildTarget(service, build, image, platforms(service, build, image)));
@@ -72,13 +78,18 @@ final class BuildPlan {
         }
     }
 
-    private static List<String> prerequisites(Service service, Build build) {
+    private String image(String service) {
+        return images.getOrDefault(stack.name() + "_" + service, "");
+    }
+
+    private List<String> prerequisites(Service service, Build build) {
         return Stream.concat(
                         build.contexts().values().stream()
                                 .filter(context -> context.startsWith(Build.SERVICE_CONTEXT))
                                 .map(context -> context.substring(Build.SERVICE_CONTEXT.length())),
                         service.dependsOn().stream()
-                                .map(dependency -> dependency.service().value()))
+                                .map(dependency -> dependency.service().value())
+                                .filter(name -> needed.test(image(name))))
                 .toList();
     }
 

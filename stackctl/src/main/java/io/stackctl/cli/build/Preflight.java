@@ -5,8 +5,8 @@ import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.plan.ImageCatalog;
-import io.stackctl.plan.Refusal;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
@@ -99,11 +99,13 @@ final class Preflight {
      * plan request reports them.
      */
     Optional<Responses.Preview> check(Requests.Deploy request) throws ClusterException, InterruptedException {
+        // The other deploy can begin or finish its commands during the request, so ask both before and after.
+        boolean waitedBefore = waitsForAnotherDeploy(request);
         try {
             return Optional.of(deploying ? client.revisions().checkDeploy(request) : client.plan(request));
         } catch (ClusterException failure) {
             boolean refused = switch (failure.reason()) {
-                case REFUSED -> !waitsForAnotherDeploy(request.stack().name(), failure);
+                case REFUSED -> !waitedBefore && !waitsForAnotherDeploy(request);
                 case NOT_FOUND, CANNOT_BE_PLACED, STALE_PLAN -> true;
                 default -> false;
             };
@@ -115,16 +117,14 @@ final class Preflight {
     }
 
     /**
-     * Whether the request was refused because another deploy's pre-deploy commands are running. They finish while this
-     * deploy waits for the stack's lock.
+     * Whether another deploy's pre-deploy commands are running. The managers refuse every plan meanwhile, but the commands
+     * finish while this deploy waits for the stack's lock.
      */
-    private boolean waitsForAnotherDeploy(String name, ClusterException failure)
-            throws ClusterException, InterruptedException {
+    private boolean waitsForAnotherDeploy(Requests.Deploy request) throws ClusterException, InterruptedException {
         return client.stacks().stream()
-                .filter(summary -> summary.stack().name().equals(name))
-                .flatMap(summary -> summary.stack().revisions().stream())
-                .anyMatch(revision -> new Refusal.PreDeployRuns(name, revision.number())
-                        .message()
-                        .equals(failure.getMessage()));
+                .map(summary -> summary.stack())
+                .filter(stack -> stack.name().equals(request.stack().name()))
+                .flatMap(stack -> stack.current().stream())
+                .anyMatch(StackRevision::awaitsPreDeploy);
     }
 }

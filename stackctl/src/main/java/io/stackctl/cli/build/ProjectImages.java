@@ -11,10 +11,12 @@ import io.stackctl.cli.image.NodePlatforms;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Builds a project's images, pushes or uploads them along with images that exist only in the user's engine, and pins
@@ -53,13 +55,18 @@ public final class ProjectImages {
      * Returns the request with each service pinned to the image that was delivered for it. Nothing is built or uploaded
      * for a request that the managers refuse.
      *
+     * @param wholeStack also has the services that the request skips, which may build images that it needs
      * @param uploadsFiles whether the caller will also upload files
      */
-    public Requests.Deploy resolve(ComposeFile file, Requests.Deploy request, boolean uploadsFiles)
+    public Requests.Deploy resolve(
+            ComposeFile file, StackSpec wholeStack, Requests.Deploy request, boolean uploadsFiles)
             throws CommandException, ClusterException, InterruptedException {
         var nodes = client.nodes().nodes();
         var platforms = NodePlatforms.of(nodes);
-        var targets = BuildPlan.of(file, request.stack(), nodes);
+        var needed = request.stack().services().stream()
+                .map(service -> service.container().image())
+                .collect(Collectors.toSet());
+        var targets = BuildPlan.of(file, wholeStack, nodes, needed::contains);
         var pending = new TreeMap<String, List<Platform>>();
         targets.forEach(target -> pending.put(
                 target.image(),
@@ -80,7 +87,7 @@ public final class ProjectImages {
 
         var uploads = new ArrayList<Upload>();
         targets.stream()
-                .filter(target -> !isPushed(target))
+                .filter(target -> !isPushed(target) && needed.contains(target.image()))
                 .forEach(target -> uploads.add(new Upload(target.image(), target.localNames(), NodePlatforms.ANY)));
         var reasons = new TreeMap<String, String>();
         local.neverInRegistry().keySet().forEach(image -> reasons.put(image, ""));

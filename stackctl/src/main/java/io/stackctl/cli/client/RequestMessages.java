@@ -40,6 +40,7 @@ final class RequestMessages {
                 .setRequestId(requestId)
                 .setStack(SpecCodec.toMessage(deploy.stack()))
                 .setPrune(deploy.prune())
+                .addAllSkippedServices(deploy.settings().skippedServices())
                 .setResolveImage(resolveImage(deploy.resolveImage()))
                 .setAllowPending(deploy.allowPending())
                 .setAuthor(deploy.author())

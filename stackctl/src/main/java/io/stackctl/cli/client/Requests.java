@@ -80,7 +80,7 @@ public final class Requests {
                     message,
                     gitRevision,
                     registryAuth,
-                    new DeploySettings("", Optional.empty(), 0));
+                    new DeploySettings("", Optional.empty(), 0).skipping(settings.skippedServices()));
         }
 
         /** Omits the secret contents. */
@@ -103,6 +103,7 @@ public final class Requests {
      *     ones
      * @param timeout how long the client waits for the deploy; empty if it does not wait, or waits indefinitely
      * @param strictImages whether a tag that cannot be resolved is an error
+     * @param skippedServices the full names of the services that the files define but the deploy leaves as they are
      */
     public record DeploySettings(
             String plan,
@@ -112,19 +113,28 @@ public final class Requests {
             boolean inheritsPorts,
             boolean renewAnonymousVolumes,
             Optional<Duration> timeout,
-            boolean strictImages) {
+            boolean strictImages,
+            List<String> skippedServices) {
         public DeploySettings(
                 String plan,
                 Optional<StackRevision.OnFailure> onFailure,
                 int revisionsToKeep,
                 Optional<CanarySize> canary,
                 boolean inheritsPorts) {
-            this(plan, onFailure, revisionsToKeep, canary, inheritsPorts, false, Optional.empty(), false);
+            this(plan, onFailure, revisionsToKeep, canary, inheritsPorts, false, Optional.empty(), false, List.of());
         }
 
         public DeploySettings renewingAnonymousVolumes(boolean renew) {
             return new DeploySettings(
-                    plan, onFailure, revisionsToKeep, canary, inheritsPorts, renew, timeout, strictImages);
+                    plan,
+                    onFailure,
+                    revisionsToKeep,
+                    canary,
+                    inheritsPorts,
+                    renew,
+                    timeout,
+                    strictImages,
+                    skippedServices);
         }
 
         /** Whether the managers would refuse the request while its images are not built or uploaded yet. */
@@ -134,7 +144,15 @@ public final class Requests {
 
         public DeploySettings withStrictImages(boolean strict) {
             return new DeploySettings(
-                    plan, onFailure, revisionsToKeep, canary, inheritsPorts, renewAnonymousVolumes, timeout, strict);
+                    plan,
+                    onFailure,
+                    revisionsToKeep,
+                    canary,
+                    inheritsPorts,
+                    renewAnonymousVolumes,
+                    timeout,
+                    strict,
+                    skippedServices);
         }
 
         public DeploySettings withTimeout(Optional<Duration> limit) {
@@ -146,7 +164,21 @@ public final class Requests {
                     inheritsPorts,
                     renewAnonymousVolumes,
                     limit,
-                    strictImages);
+                    strictImages,
+                    skippedServices);
+        }
+
+        public DeploySettings skipping(List<String> services) {
+            return new DeploySettings(
+                    plan,
+                    onFailure,
+                    revisionsToKeep,
+                    canary,
+                    inheritsPorts,
+                    renewAnonymousVolumes,
+                    timeout,
+                    strictImages,
+                    List.copyOf(services));
         }
 
         public DeploySettings(

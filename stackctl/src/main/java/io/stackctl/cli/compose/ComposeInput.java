@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Loads compose files and reports every error with its location. */
@@ -43,7 +44,7 @@ final class ComposeInput {
 
     private final CommandContext context;
     private final List<String> fileNames;
-    private final Environment environment;
+    private Environment environment;
 
     /** The same as {@code environment}, but before stackctl sets COMPOSE_PROJECT_NAME. */
     private final Environment baseEnvironment;
@@ -64,19 +65,21 @@ final class ComposeInput {
         this.reading = reading;
         this.context = context;
         this.files = new LocalFiles(context.terminal().in());
-        var process = Environment.of(withProfiles(context, option, reading));
+        var shell = withProfiles(context, option, reading);
         var envFiles = envFiles(context, option, reading);
-        this.fileNames = reading == Reading.PROJECT && !option.hasFiles()
-                ? ProjectFiles.find(
-                        EnvironmentFiles.read(List.of(), envFiles, process, files)
-                                .environment(),
-                        files)
-                : option.files();
-        boolean readsEnvFiles = reading != Reading.DOCKER_STACK || !envFiles.isEmpty();
-        var envResult = readsEnvFiles
-                ? EnvironmentFiles.read(fileNames, envFiles, process, files)
-                : new EnvironmentFiles.Read(process, Diagnostics.none());
         boolean project = reading == Reading.PROJECT;
+        EnvironmentFiles.Read envResult;
+        if (project) {
+            var found = ProjectEnvironment.find(option.files(), envFiles, shell, files);
+            this.fileNames = found.fileNames();
+            envResult = found.variables();
+        } else {
+            this.fileNames = option.files();
+            boolean readsEnvFiles = reading != Reading.DOCKER_STACK || !envFiles.isEmpty();
+            envResult = readsEnvFiles
+                    ? EnvironmentFiles.read(fileNames, envFiles, Environment.of(shell), files)
+                    : new EnvironmentFiles.Read(Environment.of(shell), Diagnostics.none());
+        }
         this.environment = project && !fileNames.isEmpty()
                 ? withProjectName(envResult.environment(), stack)
                 : envResult.environment();
@@ -91,7 +94,7 @@ final class ComposeInput {
     /** Sets COMPOSE_PROJECT_NAME, as Compose always does. */
     private Environment withProjectName(Environment base, Optional<String> stack) {
         var variables = new TreeMap<>(base.variables());
-        var name = stack.or(() -> base.get(PROJECT_NAME_VARIABLE))
+        var name = stack.or(() -> base.get(PROJECT_NAME_VARIABLE).filter(value -> !value.isEmpty()))
                 .or(() -> declaredProjectName(base))
                 .orElseGet(() -> String.valueOf(directory().getFileName())
                         .toLowerCase(Locale.ROOT)
@@ -105,11 +108,7 @@ final class ComposeInput {
         if (fileNames.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(baseEnvironment
-                .get(PROJECT_NAME_VARIABLE)
-                .filter(name -> !name.isEmpty())
-                .or(() -> declaredProjectName(baseEnvironment))
-                .filter(_ -> !environmentDiagnostics.hasErrors())
+        return Optional.of(readableProjectName()
                 .orElseThrow(() ->
                         CommandException.error("cannot read the project's name from " + String.join(", ", fileNames)
                                 + "; specify the stack, or check the files with: stackctl validate --project")));
@@ -124,6 +123,55 @@ final class ComposeInput {
                 .flatMap(name -> Arrays.stream(name.split(",", -1)))
                 .allMatch(name -> Files.isRegularFile(Path.of(name)));
         return regular ? ProjectFiles.name(fileNames, variables, files) : Optional.empty();
+    }
+
+    /** Like {@link #projectName}, but empty if the name cannot be read. */
+    Optional<String> readableProjectName() {
+        if (fileNames.isEmpty() || environmentDiagnostics.hasErrors()) {
+            return Optional.empty();
+        }
+        return baseEnvironment
+                .get(PROJECT_NAME_VARIABLE)
+                .filter(name -> !name.isEmpty())
+                .or(() -> declaredProjectName(baseEnvironment));
+    }
+
+    boolean isProjectNamed(String name) {
+        return readableProjectName().equals(Optional.of(name));
+    }
+
+    /** Returns the variables of the shell and the env files. */
+    Map<String, String> variables() {
+        var values = new HashMap<String, String>();
+        environment.variables().forEach((name, variable) -> values.put(name, variable.value()));
+        return values;
+    }
+
+    /** Returns the profiles of all services of a project, active or not. Empty for other files. */
+    SortedMap<String, List<String>> serviceProfiles() {
+        return reading == Reading.PROJECT
+                ? ProjectFiles.serviceProfiles(fileNames, environment, files)
+                : new TreeMap<>();
+    }
+
+    /** Whether a service with these profiles is active. */
+    boolean isActive(List<String> profiles) {
+        return profiles.isEmpty()
+                || Arrays.stream(environment.get(PROFILES_VARIABLE).orElse("").split(",", -1))
+                        .map(String::strip)
+                        .anyMatch(active -> active.equals("*") || profiles.contains(active));
+    }
+
+    /** Activates the profiles of a service that the command line names. */
+    void activate(List<String> profiles) {
+        if (isActive(profiles)) {
+            return;
+        }
+        var active = new ArrayList<>(profiles);
+        environment.get(PROFILES_VARIABLE).ifPresent(active::addFirst);
+        var variables = new TreeMap<>(environment.variables());
+        variables.put(PROFILES_VARIABLE, new Environment.Variable(String.join(",", active), "the command line"));
+        environment = new Environment(variables);
     }
 
     /** Returns the compose files, as given or as found in the project. There is at least one. */

@@ -6,10 +6,15 @@ import io.stackctl.compose.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Gives the compose model access to the local file system. */
 final class LocalFiles implements Files {
     private final InputStream standardInput;
+
+    /** A project's files are loaded more than once, but standard input and pipes can be read only once. */
+    private final Map<String, Content> contents = new HashMap<>();
 
     LocalFiles(InputStream standardInput) {
         this.standardInput = standardInput;
@@ -22,6 +27,10 @@ final class LocalFiles implements Files {
 
     @Override
     public Content read(String path) {
+        return contents.computeIfAbsent(path, this::readOnce);
+    }
+
+    private Content readOnce(String path) {
         try {
             if (path.equals(STANDARD_INPUT)) {
                 return readBounded(standardInput);

@@ -9,7 +9,10 @@ import io.stackctl.cli.framework.StackNames;
 import io.stackctl.compose.Reading;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** Translates names that are relative to the Compose project in the working directory into the cluster's names. */
 public final class LocalProject {
@@ -17,7 +20,32 @@ public final class LocalProject {
 
     /** Returns the name of the project's stack; empty if there is no project. */
     public static Optional<String> stack(CommandContext context) throws CommandException {
-        return new ComposeInput(context, new ComposeFileOption(), Reading.PROJECT).projectName();
+        return input(context).projectName();
+    }
+
+    private static ComposeInput input(CommandContext context) {
+        return new ComposeInput(context, new ComposeFileOption(), Reading.PROJECT);
+    }
+
+    /** Returns the short names of the services in the project's files, including those of inactive profiles. */
+    public static Set<String> serviceNames(CommandContext context) {
+        return input(context).serviceProfiles().keySet();
+    }
+
+    /** Returns the short names of the services of inactive profiles; none unless {@code stack} is the project's. */
+    public static Set<String> inactiveServices(CommandContext context, String stack) {
+        var input = input(context);
+        if (!input.isProjectNamed(stack)) {
+            return Set.of();
+        }
+        var profiles = new TreeMap<>(input.serviceProfiles());
+        profiles.values().removeIf(input::isActive);
+        return profiles.keySet();
+    }
+
+    /** Returns the variables of the shell and the project's env files. */
+    public static Map<String, String> variables(CommandContext context) {
+        return input(context).variables();
     }
 
     /** Fails unless the cluster has the project's stack, so that a service of the same name is not used in its place. */

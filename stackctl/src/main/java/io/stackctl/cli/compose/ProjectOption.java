@@ -12,6 +12,10 @@ final class ProjectOption {
                     + "with it; without -c, use compose.yaml and its override file")
     private boolean project;
 
+    void enable() {
+        project = true;
+    }
+
     Reading reading() {
         return project ? Reading.PROJECT : Reading.STACKCTL;
     }

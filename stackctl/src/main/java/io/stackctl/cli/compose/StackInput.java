@@ -9,6 +9,7 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Requests.ResolveImage;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.StackNames;
@@ -19,6 +20,9 @@ import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.FileContent;
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.ConfigSpec;
+import io.stackctl.spec.SecretSpec;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -27,18 +31,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options and compose file loading shared by {@code deploy} and {@code diff}. */
 public final class StackInput {
+    /** The first log format whose managers can skip services. */
+    private static final int SKIPPED_SERVICES_FORMAT = 9;
+
     @Mixin
     private final ComposeFileOption compose = new ComposeFileOption();
 
     @Mixin
     private final ProjectOption project = new ProjectOption();
+
+    @Mixin
+    private final ServiceSelection selection = new ServiceSelection();
 
     @Option(
             names = "--build",
@@ -72,6 +84,9 @@ public final class StackInput {
     /** The merged compose file; present only if its images are to be built. */
     private Optional<ComposeFile> fileToBuild = Optional.empty();
 
+    /** The stack with all active services, selected or not. Present once the files have been read. */
+    private Optional<StackSpec> wholeStack = Optional.empty();
+
     private List<LargeUpload> largeUploads = List.of();
 
     private Optional<ViolationLocator> locator = Optional.empty();
@@ -92,11 +107,21 @@ public final class StackInput {
         return notes;
     }
 
+    /** Returns the input of {@code --project}, with a {@code --service} for each name. */
+    public static StackInput ofProjectServices(List<String> services, boolean withDependencies) {
+        var input = new StackInput();
+        input.project.enable();
+        input.selection.set(services, withDependencies);
+        return input;
+    }
+
+    public boolean isProject() {
+        return project.reading() == Reading.PROJECT;
+    }
+
     /** With {@code --project}, returns the project's name. */
     public Optional<String> projectName(CommandContext context) throws CommandException {
-        return project.reading() == Reading.PROJECT
-                ? new ComposeInput(context, compose, Reading.PROJECT).projectName()
-                : Optional.empty();
+        return isProject() ? new ComposeInput(context, compose, Reading.PROJECT).projectName() : Optional.empty();
     }
 
     public Requests.Deploy request(
@@ -110,7 +135,19 @@ public final class StackInput {
         var resolve = resolveImage();
         var reading = build && project.reading() == Reading.STACKCTL ? Reading.STACKCTL_WITH_BUILDS : project.reading();
         var files = new ComposeInput(context, compose, reading, Optional.of(stack));
+        if (prune && selection.isPartial()) {
+            throw CommandException.error(
+                    "--prune cannot be used with --service, which leaves all other services as they are");
+        }
+        var profiles = files.serviceProfiles();
+        selection.names().forEach(name -> files.activate(profiles.getOrDefault(name, List.of())));
         var file = files.forDeploy();
+        var defined = new TreeSet<>(profiles.keySet());
+        defined.addAll(file.services().keySet());
+        selection.check(defined);
+        if (profiles.containsKey(stack) && !selection.isPartial() && !files.isProjectNamed(stack)) {
+            refuseAmbiguousName(context, stack, files.readableProjectName());
+        }
         fileToBuild = Optional.of(file).filter(_ -> reading.builds());
         file.services().forEach((name, service) -> locations.put(name, DiagnosticAnnotations.location(service.span())));
         locator = Optional.of(new ViolationLocator(stack, file.tree()));
@@ -119,7 +156,7 @@ public final class StackInput {
         var deployed = reading == Reading.PROJECT ? fetchDeployedBinds(context, stack, file) : DeployedBinds.NONE;
         var binds = files.resolveBinds(file, converted.stack().orElseThrow(), deployed);
         notes.addAll(binds.listing());
-        largeUploads = binds.largeUploads();
+
         var spec = binds.stack().orElseThrow();
         if (reading == Reading.PROJECT && deployed.supportsSync()) {
             spec = ProjectLifecycle.withLifecycleLabel(withPersistentAnonymousVolumes(spec));
@@ -129,20 +166,98 @@ public final class StackInput {
                                 !AnonymousVolumes.declaredPaths(service).isEmpty())) {
             notes.add("WARNING: anonymous volumes are not kept until every manager is upgraded");
         }
+        wholeStack = Optional.of(spec);
+        spec = selection.apply(spec);
+        var secrets = contents(converted.secrets());
+        secrets.keySet().retainAll(spec.secrets().stream().map(SecretSpec::name).toList());
         var configs = contents(converted.configs());
         configs.putAll(binds.archives());
+        configs.keySet().retainAll(spec.configs().stream().map(ConfigSpec::name).toList());
+        var sources = spec.configs().stream()
+                .map(config -> config.labels().getOrDefault(ArchiveConfigs.SOURCE_LABEL, ""))
+                .toList();
+        largeUploads = binds.largeUploads().stream()
+                .filter(upload -> !selection.isPartial() || sources.contains(upload.name()))
+                .toList();
+        var skipped = skippedServices(context, spec, defined);
+        locations.keySet().removeIf(name -> skipped.contains(stack + "_" + name));
         return new Requests.Deploy(
                 spec,
-                contents(converted.secrets()),
+                secrets,
                 configs,
                 prune,
                 resolve,
                 allowPending,
                 author(context),
-                message,
+                selection.describe(message),
                 GitRevision.of(Path.of(files.fileNames().getFirst())),
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
-                settings.renewingAnonymousVolumes(renewAnonymousVolumes).withStrictImages(strictImages));
+                settings.renewingAnonymousVolumes(renewAnonymousVolumes)
+                        .withStrictImages(strictImages)
+                        .skipping(skipped));
+    }
+
+    /** The argument of {@code docker compose up} is a service, so a service's name must not silently create a stack. */
+    private void refuseAmbiguousName(CommandContext context, String name, Optional<String> projectName)
+            throws CommandException, ClusterException, InterruptedException {
+        try (var client = context.connect()) {
+            var stacks = client.stacks().stream()
+                    .map(summary -> summary.stack().name())
+                    .toList();
+            // `-c FILE STACK` is docker stack's form, and is in doubt only if it would deploy a second copy.
+            if (stacks.contains(name)
+                    || (compose.hasFiles()
+                            && projectName.filter(stacks::contains).isEmpty())) {
+                return;
+            }
+        }
+        throw CommandException.error(
+                name + " is a service of this project, but the argument names a stack; nothing was changed"
+                        + "\nFor the service: stackctl deploy --project --service " + name
+                        + "\nFor a new stack: COMPOSE_PROJECT_NAME=" + name + " stackctl deploy --project");
+    }
+
+    /** Returns the full names of the {@code defined} services that the deploy omits. */
+    private List<String> skippedServices(CommandContext context, StackSpec spec, Set<String> defined)
+            throws CommandException, ClusterException, InterruptedException {
+        var skipped = new ArrayList<String>();
+        defined.forEach(name -> skipped.add(spec.name() + "_" + name));
+        spec.services().forEach(service -> skipped.remove(service.name()));
+        if (skipped.isEmpty() || selection.isPartial()) {
+            return skipped;
+        }
+        try (var client = context.connect()) {
+            if (lowestManagerFormat(client) >= SKIPPED_SERVICES_FORMAT) {
+                return skipped;
+            }
+            // A request that skips services is refused for older managers, so send it only if they would prune one.
+            boolean wouldPrune = prune
+                    && deployedServices(client, spec.name()).stream().anyMatch(live -> skipped.contains(live.name()));
+            return wouldPrune ? skipped : List.of();
+        }
+    }
+
+    /** Fails if the request conflicts with a service that it skips. The result holds only under the stack's lock. */
+    public void checkSkippedServices(ClusterClient client, Requests.Deploy request)
+            throws CommandException, ClusterException, InterruptedException {
+        var skipped = request.settings().skippedServices();
+        if (skipped.isEmpty()) {
+            return;
+        }
+        var refusals = new SkippedServiceCheck(
+                        wholeStack.orElseThrow(),
+                        deployedServices(client, request.stack().name()))
+                .refusals(request.stack().services(), skipped);
+        if (!refusals.isEmpty()) {
+            throw CommandException.error(String.join("\n", refusals));
+        }
+    }
+
+    private static List<ServiceSpec> deployedServices(ClusterClient client, String stack)
+            throws ClusterException, InterruptedException {
+        return client.services(Optional.of(stack), List.of()).services().stream()
+                .map(ServiceState::spec)
+                .toList();
     }
 
     /**
@@ -157,16 +272,20 @@ public final class StackInput {
                 .toList());
     }
 
+    private static int lowestManagerFormat(ClusterClient client) throws ClusterException, InterruptedException {
+        return client.managers().nodes().stream()
+                .filter(node -> node.role() == Node.Role.MANAGER)
+                .mapToInt(node -> node.description().maxLogFormat())
+                // The format is 0 for a manager that has not reported its node description yet.
+                .filter(managerFormat -> managerFormat > 0)
+                .min()
+                .orElse(ArchiveConfigs.SYNC_FORMAT);
+    }
+
     private static DeployedBinds fetchDeployedBinds(CommandContext context, String stack, ComposeFile file)
             throws CommandException, ClusterException, InterruptedException {
         try (var client = context.connect()) {
-            int format = client.managers().nodes().stream()
-                    .filter(node -> node.role() == Node.Role.MANAGER)
-                    .mapToInt(node -> node.description().maxLogFormat())
-                    // The format is 0 for a manager that has not reported its node description yet.
-                    .filter(managerFormat -> managerFormat > 0)
-                    .min()
-                    .orElse(ArchiveConfigs.SYNC_FORMAT);
+            int format = lowestManagerFormat(client);
             boolean supportsSync = format >= ArchiveConfigs.SYNC_FORMAT;
             var volumes = new TreeMap<String, Map<String, String>>();
             // Managers that are too old to support --project may be unable to list volumes.
@@ -211,7 +330,7 @@ public final class StackInput {
         }
         var uploads = delivery == ProjectImages.Delivery.NONE ? List.<LargeUpload>of() : largeUploads;
         var pinned = new ProjectImages(context, client, delivery, quiet)
-                .resolve(fileToBuild.get(), request, !uploads.isEmpty());
+                .resolve(fileToBuild.get(), wholeStack.orElseThrow(), request, !uploads.isEmpty());
         for (var upload : uploads) {
             upload.send(context, client, request.stack().name(), quiet);
         }

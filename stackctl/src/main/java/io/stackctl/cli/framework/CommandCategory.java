@@ -6,7 +6,7 @@ import java.util.List;
 public enum CommandCategory {
     COMMON("Common", "deploy diff ls services ps logs exec rollback rm doctor"),
     MANAGEMENT("Management", "backup cluster config context image network node secret service stack swarm volume"),
-    RELEASE("Release", "history promote abort stop start rebalance"),
+    RELEASE("Release", "history promote abort stop start restart scale rebalance"),
     MONITORING("Monitoring", "dashboard events notify top inspect info"),
     CONTAINER("Container", "run attach cp port-forward"),
     COMPOSE("Compose File", "validate explain convert export import"),

@@ -13,6 +13,7 @@ import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.Limits;
+import io.stackctl.cli.progress.PartialStatus;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.Verdict;
@@ -42,6 +43,7 @@ public final class DeployWait {
     private final Optional<Duration> timeout;
     private Countdown countdown;
     private boolean timeoutExtended;
+    private List<String> skippedServices = List.of();
     private final TaskFailures failures = new TaskFailures();
     private Optional<StackStatus> last = Optional.empty();
 
@@ -60,6 +62,12 @@ public final class DeployWait {
         this.timeout = timeout;
         this.countdown = new Countdown(timeout);
         this.logs = new FailureLogs(client);
+    }
+
+    /** Leaves the services that a partial deploy skipped out of the progress and the outcome. */
+    public DeployWait ignoring(List<String> services) {
+        skippedServices = services;
+        return this;
     }
 
     /** Returns the command's exit code. For any outcome but success, the reason has already been printed. */
@@ -115,7 +123,8 @@ public final class DeployWait {
         return status.isPresent() ? onStatus(status.get()) : Optional.empty();
     }
 
-    private Optional<ExitCode> onStatus(StackStatus status) throws InterruptedException {
+    private Optional<ExitCode> onStatus(StackStatus whole) throws InterruptedException {
+        StackStatus status = PartialStatus.of(whole, skippedServices, expected);
         if (status.revision().compareTo(expected.revision()) < 0) {
             return Optional.empty();
         }

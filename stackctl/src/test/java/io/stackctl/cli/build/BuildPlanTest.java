@@ -94,7 +94,7 @@ class BuildPlanTest {
         var file = load(yaml);
         var stack = StackConverter.convert("shop", file, new OneFile(directory, yaml), Reading.PROJECT)
                 .stack();
-        return BuildPlan.of(file, stack.orElseThrow(), NODES);
+        return BuildPlan.of(file, stack.orElseThrow(), NODES, _ -> true);
     }
 
     private ComposeFile load(String yaml) {

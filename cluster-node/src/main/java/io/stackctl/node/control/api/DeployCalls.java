@@ -48,6 +48,7 @@ final class DeployCalls {
                 ? List.<String>of()
                 : ports.check(decoded.request().id(), stack.services());
         var bindWarnings = checkBinds(message, stack, () -> decoded.request().preview(publisher.state()));
+        volumes.requireExternalVolumes(stack.services());
         var discovered = volumes.find(stack.services());
         var before = publisher.state();
         var notes = discovered.notes(before);
@@ -65,6 +66,7 @@ final class DeployCalls {
 
     PlanMessage preview(DeployRequest message) throws StatusException, DecodeException, InterruptedException {
         var stack = SpecCodec.fromMessage(message.getStack());
+        volumes.requireExternalVolumes(stack.services());
         var discovered = volumes.find(stack.services());
         var state = publisher.state();
         var planned = DeployReplies.preview(message, discovered.applyLocations(state), digests);

@@ -163,7 +163,14 @@ final class DeployRequests {
                 message.getAuthor(),
                 message.getMessage(),
                 message.hasGitRevision() ? Optional.of(message.getGitRevision()) : Optional.empty(),
-                message.getInheritsPorts() ? new RevisionOrigin.Imported() : new RevisionOrigin.Requested());
+                origin(message));
+    }
+
+    private static RevisionOrigin origin(DeployRequest message) {
+        if (message.getSkippedServicesCount() > 0) {
+            return new RevisionOrigin.PartialDeploy(message.getSkippedServicesList());
+        }
+        return message.getInheritsPorts() ? new RevisionOrigin.Imported() : new RevisionOrigin.Requested();
     }
 
     private static Map<String, ByteString> byName(List<NamedContentMessage> contents) {

@@ -1,5 +1,6 @@
 package io.stackctl.node.control.api;
 
+import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.proto.DataLossMessage;
@@ -9,6 +10,9 @@ import java.util.List;
 public interface VolumeSurvey {
     /** Finds the existing volumes that the services mount and whose location is not recorded yet. */
     DiscoveredVolumes find(List<ServiceSpec> services);
+
+    /** Refuses a project's services if they begin to mount an external volume that no node has. */
+    void requireExternalVolumes(List<ServiceSpec> services) throws StatusException;
 
     /**
      * Omits the data loss warnings for discarded anonymous volumes that are empty. {@code before} is the cluster state

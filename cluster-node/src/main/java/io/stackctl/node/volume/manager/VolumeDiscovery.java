@@ -1,5 +1,6 @@
 package io.stackctl.node.volume.manager;
 
+import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.NodeId;
@@ -54,6 +55,15 @@ public final class VolumeDiscovery implements VolumeSurvey {
         }
         return new DiscoveredVolumes(
                 names.isEmpty() ? List.of() : permitted, new VolumeAdoption.NodeVolumeReports(found));
+    }
+
+    @Override
+    public void requireExternalVolumes(List<ServiceSpec> services) throws StatusException {
+        var state = publisher.state();
+        var candidates = services.stream()
+                .filter(spec -> !ExternalVolumes.unconfirmed(state, spec).isEmpty())
+                .toList();
+        ExternalVolumes.require(state, permittedServices(state, candidates), nodes);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.ci.WorkflowCommands;
-import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses.LoggedLine;
 import io.stackctl.cli.client.connection.ClusterException;
@@ -11,7 +10,6 @@ import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.compose.GoDurations;
-import io.stackctl.diagnostic.Suggestion;
 import io.stackctl.template.TerminalText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -27,10 +25,10 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl logs}: prints the logs of a service, a task, or all services of a stack. */
 @Command(
-        description = "Fetch the logs of a service, a task or a whole stack",
+        description = "Fetch the logs of services, tasks or whole stacks",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  stackctl logs -f demo_web",
+            "  stackctl logs -f demo_web demo_worker",
             "  stackctl logs --since 10m --tail 100 demo",
             "  stackctl logs demo_web.1",
             "",
@@ -42,8 +40,11 @@ import picocli.CommandLine.Parameters;
 public final class LogsCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "SERVICE|TASK|STACK", description = "Service, task or stack whose logs to fetch")
-    private String target = "";
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "SERVICE|TASK|STACK",
+            description = "Services, tasks or stacks whose logs to fetch")
+    private List<String> names = new ArrayList<>();
 
     @Option(
             names = {"-f", "--follow"},
@@ -94,8 +95,6 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
     private boolean strict;
 
     private boolean incomplete;
-    /** The services or tasks to request when the target is not a stack. */
-    private List<String> targets = List.of();
 
     private boolean fromProject;
 
@@ -106,7 +105,7 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
     @Override
     public boolean defaultToProjectStack() throws CommandException {
         var project = LocalProject.stack(context);
-        project.ifPresent(name -> target = name);
+        project.ifPresent(name -> names = List.of(name));
         fromProject = true;
         return project.isPresent();
     }
@@ -118,15 +117,14 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
         var untilTime = parseTime(until, now);
         var lines = parseTail();
         try (var client = context.connect()) {
-            if (!fromProject) {
-                target = LocalProject.stackOrService(context, client, target);
-            }
-            boolean stack = fromProject || isStack(client);
             if (fromProject) {
-                LocalProject.requireDeployed(client, target);
+                LocalProject.requireDeployed(client, names.getFirst());
             }
-            var request = new Requests.Logs(
-                    stack ? target : "", stack ? List.of() : targets, follow, sinceTime, untilTime, lines);
+            var targets = fromProject
+                    ? new LogTargets(names.getFirst(), List.of())
+                    : LogTargets.find(client, LocalProject.stacksOrServices(context, client, names));
+            var request =
+                    new Requests.Logs(targets.stack(), targets.servicesOrTasks(), follow, sinceTime, untilTime, lines);
             var prefixes =
                     new LogPrefixes(client, new LogPrefixes.Options(!noResolve, !noTruncation, !noTaskIds, timestamps));
             try (var feed = client.logs(request, this::warn)) {
@@ -145,37 +143,6 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
     private void warn(String reason) {
         incomplete = true;
         context.terminal().err().println("warning: incomplete log stream: " + reason);
-    }
-
-    /** A service takes precedence over a stack of the same name. An unknown name fails with a suggestion. */
-    private boolean isStack(ClusterClient client) throws CommandException, ClusterException, InterruptedException {
-        targets = List.of(target);
-        if (client.services(Optional.empty(), targets).notFound().isEmpty()) {
-            return false;
-        }
-        var known = new ArrayList<String>();
-        client.stacks().forEach(summary -> known.add(summary.stack().name()));
-        if (known.contains(target)) {
-            return true;
-        }
-        for (var service : client.tasks(Optional.empty(), List.of()).services()) {
-            known.add(service.name());
-            if (service.tasks().stream().anyMatch(task -> task.id().value().startsWith(target))) {
-                return false;
-            }
-            var taskIds = service.tasks().stream()
-                    .filter(task -> TaskNames.matches(target, service.name(), task))
-                    .map(task -> task.id().value())
-                    .toList();
-            if (!taskIds.isEmpty()) {
-                targets = taskIds;
-                return false;
-            }
-        }
-        throw CommandException.error("no such task or service: " + target
-                + Suggestion.nearest(target, known)
-                        .map(suggestion -> " (did you mean " + suggestion + "?)")
-                        .orElse(""));
     }
 
     private void print(LoggedLine line, LogPrefixes prefixes) throws ClusterException, InterruptedException {

@@ -3,6 +3,7 @@ package io.stackctl.cli.commands.service;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses.ServiceChangeResult;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -20,11 +21,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl service scale}. */
+/** {@code stackctl scale} and {@code stackctl service scale}. */
 @Command(
         description = "Scale one or multiple replicated services",
         footerHeading = "%nExamples:%n",
-        footer = {"  stackctl service scale helloworld=5", "  stackctl service scale web=3 worker=10"})
+        footer = {"  stackctl service scale helloworld=5", "  stackctl scale web=3 worker=10"})
 public final class ScaleServicesCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -47,7 +48,7 @@ public final class ScaleServicesCommand implements Callable<Integer> {
         var scaled = new ArrayList<ServiceChangeResult>();
         try (var client = context.connect()) {
             for (var target : replicaCounts.entrySet()) {
-                scaled.add(scale(client, target.getKey(), target.getValue()));
+                scaled.add(scale(client, LocalProject.service(context, client, target.getKey()), target.getValue()));
                 context.printLine(target.getKey() + " scaled to " + target.getValue());
             }
             var serviceWait = new ServiceWait(context, client, wait);

@@ -19,6 +19,7 @@ public final class ServiceCommands {
             leaf(PauseCommand::new, "pause"),
             leaf(ListServiceTasksCommand::new, "ps"),
             leaf(RemoveServicesCommand::new, "rm", "remove"),
+            leaf(RestartCommand::new, "restart"),
             leaf(ResumeCommand::new, "resume"),
             leaf(RollbackServiceCommand::new, "rollback"),
             leaf(ScaleServicesCommand::new, "scale"),

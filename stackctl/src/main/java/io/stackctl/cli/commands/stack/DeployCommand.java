@@ -45,6 +45,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl deploy -c docker-compose.yml demo",
             "  stackctl deploy -c base.yml -c production.yml --prune --timeout 5m demo",
             "  stackctl deploy --project demo",
+            "  stackctl deploy --project --service web --no-deps",
             "  stackctl deploy -c docker-compose.yml --canary 1 demo",
             "  stackctl deploy -c docker-compose.yml --plan 7d1c0a52b1e94f30 -m 'release 1.4.2' demo",
             "",
@@ -137,6 +138,12 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     }
 
     @Override
+    public Optional<String> extraArgumentHint() {
+        return Optional.of("To deploy only some services, name each with --service")
+                .filter(_ -> input.isProject());
+    }
+
+    @Override
     public boolean defaultToProjectStack() throws CommandException {
         var project = input.projectName(context);
         project.ifPresent(name -> stack = name);
@@ -201,6 +208,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
 
     private ExitCode deploy(ClusterClient client, Requests.Deploy request, ProgressPrinter printer) throws Exception {
         try (var lock = lock(client, printer)) {
+            input.checkSkippedServices(client, request);
             DeployBackups.warnOfMissingRepositories(context, client, request.stack());
             var deployed = deploy(client, backup ? backUp(client, request, printer) : request, lock, printer);
             printResult(deployed);
@@ -209,7 +217,9 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
                 return ExitCode.SUCCESS;
             }
             var awaited = new AwaitedStack(stack);
-            return new DeployWait(context, client, awaited, Expectation.of(deployed), printer, wait.timeLimit()).run();
+            return new DeployWait(context, client, awaited, Expectation.of(deployed), printer, wait.timeLimit())
+                    .ignoring(request.settings().skippedServices())
+                    .run();
         }
     }
 

@@ -92,6 +92,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
         var settings = new Requests.DeploySettings("", Optional.empty(), 0);
         var request = input.request(context, stack, allowPending, "", settings);
         try (var client = context.connect()) {
+            input.checkSkippedServices(client, request);
             var preview =
                     client.plan(input.buildAndUpload(context, client, request, ProjectImages.Delivery.NONE, false));
             var plan = preview.plan();

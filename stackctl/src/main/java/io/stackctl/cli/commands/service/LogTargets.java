@@ -1,0 +1,63 @@
+package io.stackctl.cli.commands.service;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.diagnostic.Suggestion;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+
+/** What the arguments of {@code logs} refer to: a whole stack or, if {@code stack} is empty, services and tasks. */
+record LogTargets(String stack, List<String> servicesOrTasks) {
+    /** A stack among several names stands for the services that it has now. */
+    static LogTargets find(ClusterClient client, List<String> names)
+            throws CommandException, ClusterException, InterruptedException {
+        var all = new LinkedHashSet<String>();
+        for (String name : names) {
+            LogTargets found = find(client, name);
+            if (names.size() == 1) {
+                return found;
+            }
+            all.addAll(found.servicesOrTasks());
+            if (!found.stack().isEmpty()) {
+                client.services(Optional.of(found.stack()), List.of())
+                        .services()
+                        .forEach(service -> all.add(service.name()));
+            }
+        }
+        return new LogTargets("", List.copyOf(all));
+    }
+
+    /** A service takes precedence over a stack of the same name. An unknown name fails with a suggestion. */
+    private static LogTargets find(ClusterClient client, String target)
+            throws CommandException, ClusterException, InterruptedException {
+        var targets = List.of(target);
+        if (client.services(Optional.empty(), targets).notFound().isEmpty()) {
+            return new LogTargets("", targets);
+        }
+        var known = new ArrayList<String>();
+        client.stacks().forEach(summary -> known.add(summary.stack().name()));
+        if (known.contains(target)) {
+            return new LogTargets(target, List.of());
+        }
+        for (var service : client.tasks(Optional.empty(), List.of()).services()) {
+            known.add(service.name());
+            if (service.tasks().stream().anyMatch(task -> task.id().value().startsWith(target))) {
+                return new LogTargets("", targets);
+            }
+            var taskIds = service.tasks().stream()
+                    .filter(task -> TaskNames.matches(target, service.name(), task))
+                    .map(task -> task.id().value())
+                    .toList();
+            if (!taskIds.isEmpty()) {
+                return new LogTargets("", taskIds);
+            }
+        }
+        throw CommandException.error("no such task or service: " + target
+                + Suggestion.nearest(target, known)
+                        .map(suggestion -> " (did you mean " + suggestion + "?)")
+                        .orElse(""));
+    }
+}

@@ -1,0 +1,64 @@
+package io.stackctl.cli.progress;
+
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.StackStatus;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.plan.PlanStep;
+import io.stackctl.view.StackPhase;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reduces a stack's status to what decides the outcome of a partial deploy. */
+public final class PartialStatus {
+    private PartialStatus() {}
+
+    /** {@code skipped} has the full names of the services that the deploy left as they were. */
+    public static StackStatus of(StackStatus status, List<String> skipped, Expectation expected) {
+        var included = new ArrayList<ServiceState>();
+        boolean pausedOutside = false;
+        for (ServiceState service : status.services()) {
+            if (!skipped.contains(service.name()) || keepsReleaseOpen(service.service())) {
+                included.add(service);
+            } else {
+                pausedOutside |= service.service().progress() instanceof Progress.Paused;
+            }
+        }
+        StackPhase phase = status.phase();
+        if (phase == StackPhase.PAUSED
+                && pausedOutside
+                && included.stream().noneMatch(service -> explainsPause(service.service(), status, expected))) {
+            phase = status.rollbackReason().isPresent() ? StackPhase.ROLLED_BACK : StackPhase.SETTLED;
+        }
+        return new StackStatus(
+                status.revision(),
+                status.name(),
+                phase,
+                status.stackRevision(),
+                included,
+                status.nodes(),
+                status.at(),
+                status.rollbackReason(),
+                status.failedTask());
+    }
+
+    private static boolean keepsReleaseOpen(Service service) {
+        return service.progress() instanceof Progress.Rolling
+                || service.canary().isPresent();
+    }
+
+    private static boolean explainsPause(Service service, StackStatus status, Expectation expected) {
+        boolean notUndone = expected.changed() && status.rollbackReason().isEmpty();
+        return switch (service.progress()) {
+            case Progress.Paused _ -> !service.removing() && (!service.preDeploy() || notUndone);
+            case Progress.RolledBack _ -> notUndone && isChangedBy(expected, service);
+            case Progress.Rolling _, Progress.Settled _ -> false;
+        };
+    }
+
+    private static boolean isChangedBy(Expectation expected, Service service) {
+        return expected.steps().stream()
+                .anyMatch(step -> step instanceof PlanStep.Change
+                        && step.subject().id().equals(service.id().value()));
+    }
+}

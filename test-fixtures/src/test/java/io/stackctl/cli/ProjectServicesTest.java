@@ -1,0 +1,299 @@
+package io.stackctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.fixtures.Await;
+import io.stackctl.node.agent.ProcessCluster;
+import io.stackctl.node.control.request.Lookup;
+import io.stackctl.node.store.LogFormat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that act on some of a project's services, against a real manager. */
+class ProjectServicesTest {
+    private static final String SHOP = """
+            services:
+              db: {<<: *app}
+              web: {<<: *app, depends_on: {db: {condition: service_started, restart: true}}}
+              mail: {<<: *app, networks: [back], configs: [motd]}
+              tool: {<<: *app, profiles: [tools], networks: [tools], configs: [help]}
+            networks: {back: {}, tools: {}}
+            configs: {motd: {content: hello}, help: {content: usage}}
+            """;
+    private static final String UP = "deploy --project --resolve-image never --timeout 60s";
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private final FakeVolumes volumes = new FakeVolumes(() -> directory);
+    private final Map<String, String> variables = new HashMap<>();
+    private ProcessCluster cluster;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new ProcessCluster(directory);
+        cluster.engine().addImage("app:1");
+        cluster.engine().addImage("app:2");
+        cluster.engine().useVolumes(volumes);
+        cluster.upgradeAgent();
+        Await.until(
+                "the format is raised",
+                Duration.ofMinutes(1),
+                () -> cluster.state().settings().format() == LogFormat.HIGHEST);
+        // The client has no local images.
+        Files.setPosixFilePermissions(
+                Files.writeString(directory.resolve("docker"), "#!/bin/sh\nexit 1\n"),
+                PosixFilePermissions.fromString("rwx------"));
+        write(SHOP);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private void write(String services) throws IOException {
+        var file = Files.writeString(directory.resolve("compose.yaml"), """
+                name: shop
+                x-app: &app
+                  image: app:${TAG:-1}
+                  x-drain: 0s
+                  deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}
+                """ + services);
+
+        variables.putAll(Map.of("COMPOSE_FILE", file.toString(), "PATH", directory.toString()));
+    }
+
+    private ProcessRun run(int code, String line) {
+        var result = ProcessRun.with(cluster, variables, line.split(" ", -1));
+        assertThat(result.code()).as("%s: %s", line, result).isEqualTo(code);
+        return result;
+    }
+
+    private List<String> services() {
+        return run(0, "service ls --format {{.Name}},{{.Image}},{{.Replicas}}")
+                .out()
+                .replace("shop_", "")
+                .lines()
+                .toList();
+    }
+
+    private Service service(String name) {
+        return Lookup.serviceByName(cluster.state(), "shop_" + name).orElseThrow();
+    }
+
+    private List<String> running(String name) {
+        return Lookup.serviceByName(cluster.state(), "shop_" + name).stream()
+                .flatMap(service -> cluster.state().tasks().of(service.id()).values())
+                .filter(task -> task.phase() == Phase.RUNNING)
+                .map(task -> task.id().value())
+                .toList();
+    }
+
+    @Test
+    void anAmbiguousNameIsRefusedAndBothSpellingsWork() {
+        assertThat(run(1, UP + " db").err())
+                .contains(
+                        "stackctl deploy --project --service db", "COMPOSE_PROJECT_NAME=db stackctl deploy --project");
+        run(1, UP + " tool");
+        assertThat(run(1, UP + " web db").err()).contains("--service");
+        assertThat(run(1, UP + " --service wep").err()).contains("did you mean web?");
+        run(1, UP + " --no-deps");
+        run(1, UP + " --prune --service db");
+        assertThat(services()).isEmpty();
+        String withFile = "diff --project -c " + variables.get("COMPOSE_FILE") + " db";
+        run(0, withFile);
+
+        run(0, UP + " --service db");
+        assertThat(services()).containsExactly("db,app:1,1/1");
+        run(1, withFile);
+
+        variables.put("COMPOSE_PROJECT_NAME", "db");
+        assertThat(run(0, UP + " -d").out()).contains("Creating service db_web");
+        variables.remove("COMPOSE_PROJECT_NAME");
+        variables.put("TAG", "2");
+        assertThat(run(0, UP + " -d db").out()).contains("Updating service db_web");
+    }
+
+    @Test
+    void aPartialDeployIsARevisionThatLeavesOtherServicesAlone() {
+        run(0, UP + " --service web");
+        assertThat(services()).containsExactly("db,app:1,1/1", "web,app:1,1/1");
+        run(0, UP);
+        run(0, "scale db=2");
+        run(0, "stop mail");
+
+        variables.put("TAG", "missing");
+        run(3, UP + " --service web --no-deps --on-failure rollback");
+        variables.put("TAG", "2");
+        assertThat(run(0, "diff --project --service web --no-deps").out()).doesNotContain("--prune");
+        run(0, UP + " --service web --no-deps -m fix");
+
+        assertThat(services()).contains("db,app:1,2/2", "web,app:2,1/1");
+        assertThat(service("mail").stopped()).isTrue();
+        assertThat(run(0, "history").out()).contains("fix (only web)");
+        run(0, "rollback");
+        assertThat(services()).containsExactly("db,app:1,1/1", "mail,app:1,1/1", "web,app:1,1/1");
+    }
+
+    @Test
+    void aFailedDependencyThatIsSkippedFailsNoDeployAndBecomesNoRollbackTarget() {
+        run(0, UP);
+        var working = service("db").spec();
+        variables.put("TAG", "missing");
+        run(4, UP + " --service db");
+        variables.put("TAG", "2");
+
+        run(0, UP + " --service web --no-deps");
+
+        var revision =
+                cluster.state().stacks().values().toList().getFirst().current().orElseThrow();
+        assertThat(revision.result()).isEqualTo(StackRevision.Result.SETTLED);
+        assertThat(revision.services()).containsEntry("db", working);
+        assertThat(services()).contains("web,app:2,1/1");
+        variables.put("TAG", "missing");
+        run(4, UP + " --service mail");
+    }
+
+    @Test
+    void aPreDeployCommandStartsNoSkippedService() throws IOException {
+        run(0, UP);
+        run(0, "stop db mail");
+        write(SHOP.replace("web: {", "web: {x-pre-deploy: migrate, "));
+        variables.put("TAG", "2");
+
+        run(0, UP + " -d --service web --no-deps");
+        Await.until(
+                "the command runs",
+                Duration.ofMinutes(1),
+                () -> !running("web-pre-deploy").isEmpty());
+        cluster.engine().exit(running("web-pre-deploy").getFirst(), 0);
+
+        Await.until(
+                "web is updated",
+                Duration.ofMinutes(1),
+                () -> cluster.state().spec(service("web")).container().image().equals("app:2"));
+        assertThat(List.of(service("db"), service("mail"))).allMatch(Service::stopped);
+    }
+
+    @Test
+    void pruningKeepsAnInactiveProfileEvenIfItHasFailed() throws IOException {
+        run(0, UP);
+        variables.put("TAG", "missing");
+        run(4, UP + " --service tool");
+        variables.remove("TAG");
+        run(0, UP);
+        write(SHOP.replaceAll("  mail:.*\n", ""));
+
+        assertThat(run(0, UP + " --prune").out())
+                .contains("Removing service shop_mail", "Removing config shop_motd")
+                .doesNotContain("shop_tool", "shop_help");
+
+        assertThat(services()).containsExactly("db,app:1,1/1", "tool,app:missing,0/1", "web,app:1,1/1");
+    }
+
+    @Test
+    void aSkippedServiceGetsNoSecondWriterUnlessTheFileSaysSo() throws IOException {
+        String file = "volumes: {data: {}}\nservices: {old: {<<: *app, %s}, new: {<<: *app, %s}}";
+        String mount = "volumes: ['data:/data']";
+        write(file.formatted(mount, mount));
+        run(0, UP + " --service old");
+        run(0, "diff --project --service new");
+
+        write(file.formatted("", mount));
+        assertThat(run(1, UP + " --service new").err()).contains("volume shop_data", "add --service old");
+        run(0, UP + " --service new --service old");
+
+        write(file.formatted(mount, mount + ", profiles: [next]"));
+        assertThat(run(1, UP + " --prune").err()).contains("activate its profile", "stackctl service rm shop_new");
+        run(0, "diff --project --profile next");
+        run(0, "service rm shop_new");
+        run(0, UP + " --prune");
+    }
+
+    @Test
+    void servicesThatShareChangedFilesOrANamespaceAreDeployedTogether() throws IOException {
+        var code = Files.createDirectory(directory.resolve("src")).resolve("main.py");
+        Files.writeString(code, "1");
+        write("""
+                services:
+                  web: &web
+                    image: unpullable:1
+                    volumes: [{type: bind, source: ./src, target: /src, x-bind: sync}]
+                  worker: *web
+                  sidecar: {image: "unpullable:1", network_mode: "service:web"}
+                """);
+        assertThat(run(1, UP + " -d --service sidecar --no-deps").err()).contains("add --service web");
+        run(0, UP + " -d --service sidecar --no-deps --service web");
+        run(0, UP + " -d --service worker");
+
+        Files.writeString(code, "2");
+        assertThat(run(1, UP + " -d --service web").err()).contains("shares changed files", "add --service worker");
+        run(0, UP + " -d --service web --service worker");
+    }
+
+    @Test
+    void aMissingExternalVolumeIsRefusedUntilItIsCreated() throws IOException {
+        write("services: {db: {<<: *app, volumes: ['rows:/rows']}}\nvolumes: {rows: {external: true}}");
+
+        assertThat(run(1, UP + " -d").err())
+                .contains("external volume rows exists on no node", "docker volume create rows");
+        run(1, "diff --project");
+        run(0, "diff -c " + variables.get("COMPOSE_FILE") + " shop");
+        assertThat(services()).isEmpty();
+
+        volumes.create("rows", Map.of());
+        run(0, UP);
+    }
+
+    @Test
+    void aRestartFollowsDependenciesAndLeavesInactiveProfilesAlone() {
+        run(0, UP + " --profile tools");
+        var before = running("web");
+        assertThat(run(0, "restart --no-deps db").out()).isEqualTo("Restarting service shop_db\n");
+        assertThat(running("web")).isEqualTo(before);
+
+        assertThat(run(0, "restart db").out())
+                .containsSubsequence("shop_db", "shop_web")
+                .doesNotContain("mail");
+        assertThat(running("web")).hasSize(1).isNotEqualTo(before);
+
+        run(0, "stop mail");
+        assertThat(run(0, "restart").out()).doesNotContain("tool");
+        assertThat(running("mail")).hasSize(1);
+        assertThat(run(0, UP).out()).doesNotContain("Updating");
+        assertThat(run(1, "restart db nothing").out()).isEmpty();
+    }
+
+    @Test
+    void aRestartDoesNotCompleteAnUpdateThatIsHeldBack() throws IOException {
+        write("services: {web: {<<: *app, scale: 2}}");
+        run(0, UP);
+        variables.put("TAG", "2");
+        for (String remedy : List.of("abort shop", "promote shop")) {
+            run(0, UP + " --canary 1");
+            assertThat(run(1, "restart web").err()).contains("stackctl " + remedy);
+            run(0, remedy);
+            run(0, "restart web");
+        }
+
+        run(0, "service update -d --force --update-delay 1h shop_web");
+        run(0, "service pause shop_web");
+        assertThat(run(1, "restart web").err()).contains("stackctl service resume shop_web");
+        run(0, "service resume -d shop_web");
+        run(0, "restart -d web");
+    }
+}
