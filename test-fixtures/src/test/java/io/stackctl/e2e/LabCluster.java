@@ -76,7 +76,7 @@ public final class LabCluster implements AutoCloseable {
         return found(cluster);
     }
 
-    private static LabCluster found(LabCluster cluster) {
+    static LabCluster found(LabCluster cluster) {
         try {
             cluster.members.forEach(Member::startDaemon);
             cluster.members.forEach(Member::awaitDaemon);

@@ -1,10 +1,12 @@
 package io.stackctl.node.agent;
 
-import com.google.protobuf.ByteString;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.CommandStream;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.process.Processes;
+import io.stackctl.node.agent.stream.CommandMessages;
+import io.stackctl.node.agent.stream.DrainedCommand;
+import io.stackctl.node.agent.stream.RunStream;
 import io.stackctl.node.docker.ContainerCommand;
 import io.stackctl.node.docker.ContainerOperations;
 import io.stackctl.node.docker.ContainerRuntime;
@@ -12,11 +14,9 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.FairLimit;
-import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;
 import io.stackctl.wire.proto.ExecStart;
-import io.stackctl.wire.proto.TerminalSizeMessage;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -78,9 +78,18 @@ final class TaskCommands {
             throws LinkBroken, InterruptedException {
         ContainerCommand command;
         try {
-            command = begin(start, admitted);
+            if (!admitted) {
+                throw new RuntimeFailure(
+                        Kind.REFUSED,
+                        "this node is already running the maximum of " + AgentLimits.MAX_COMMANDS + " client commands");
+            }
+            if (start.hasRun()) {
+                runStream(start).serve(start, client);
+                return;
+            }
+            command = begin(start);
         } catch (RuntimeFailure failure) {
-            if (client.send(refusalMessage(failure))) {
+            if (client.send(CommandMessages.refusal(failure.text()))) {
                 client.finish();
                 while (client.receive().isPresent()) {
                     // The manager closes the stream after it has forwarded everything.
@@ -93,12 +102,7 @@ final class TaskCommands {
         }
     }
 
-    private ContainerCommand begin(ExecStart start, boolean admitted) throws RuntimeFailure {
-        if (!admitted) {
-            throw new RuntimeFailure(
-                    Kind.REFUSED,
-                    "this node is already running the maximum of " + AgentLimits.MAX_COMMANDS + " client commands");
-        }
+    private ContainerCommand begin(ExecStart start) throws RuntimeFailure {
         if (start.hasWatch()) {
             return new UsageWatch(worker, runtime);
         }
@@ -118,9 +122,19 @@ final class TaskCommands {
             case TAKE -> container.getArchive(start.getTake());
             case PUT -> container.putArchive(start.getPut());
             case PORT -> connect(start);
-            case USE_NOT_SET, WATCH -> container.exec(execOptions(start));
+            case USE_NOT_SET, WATCH ->
+                DrainedCommand.of(
+                        container.exec(execOptions(start)),
+                        process -> processes.runsIn(process.container(), process.pid()));
+            case RUN -> throw new IllegalStateException("a run is served by its RunStream");
             case VOLUME -> throw new IllegalStateException("volume commands are dispatched to VolumeCommands");
         };
+    }
+
+    private RunStream runStream(ExecStart start) throws RuntimeFailure {
+        return worker.runStream(start.getTaskId())
+                .orElseThrow(
+                        () -> new RuntimeFailure(Kind.NOT_FOUND, "this node has no one-off task " + start.getTaskId()));
     }
 
     private ContainerCommand connect(ExecStart start) throws RuntimeFailure {
@@ -133,7 +147,7 @@ final class TaskCommands {
     private static ContainerCommand attach(ContainerOperations container, ExecStart start) throws RuntimeFailure {
         var attached = container.attach(start.getInput());
         if (start.hasSize()) {
-            attached.resize(size(start.getSize()));
+            attached.resize(CommandMessages.size(start.getSize()));
         }
         return attached;
     }
@@ -168,12 +182,8 @@ final class TaskCommands {
             forwardOutput(command, client);
             return ExecOutput.newBuilder().setExitCode(command.exitCode()).build();
         } catch (RuntimeFailure failure) {
-            return refusalMessage(failure);
+            return CommandMessages.refusal(failure.text());
         }
-    }
-
-    private static ExecOutput refusalMessage(RuntimeFailure failure) {
-        return ExecOutput.newBuilder().setRefused(failure.text()).build();
     }
 
     private static ContainerCommand.ExecConfig execOptions(ExecStart start) {
@@ -182,23 +192,15 @@ final class TaskCommands {
                 start.getEnvironmentList(),
                 start.getUser(),
                 start.getDirectory(),
-                start.hasSize() ? Optional.of(size(start.getSize())) : Optional.empty(),
+                start.hasSize() ? Optional.of(CommandMessages.size(start.getSize())) : Optional.empty(),
                 start.getInput(),
                 start.getPrivileged());
-    }
-
-    private static ContainerCommand.Size size(TerminalSizeMessage size) {
-        return new ContainerCommand.Size(size.getRows(), size.getColumns());
     }
 
     private static void forwardOutput(ContainerCommand command, CommandStream client)
             throws RuntimeFailure, LinkBroken, InterruptedException {
         for (var output = command.next(); output.isPresent(); output = command.next()) {
-            var bytes = ByteString.copyFrom(output.get().bytes().toArray());
-            var message = output.get().stderr()
-                    ? ExecOutput.newBuilder().setErrorOutput(bytes)
-                    : ExecOutput.newBuilder().setOutput(bytes);
-            if (!client.send(message.build())) {
+            if (!client.send(CommandMessages.output(output.get()))) {
                 throw new LinkBroken("the client disconnected");
             }
         }
@@ -208,7 +210,7 @@ final class TaskCommands {
     private void forwardInput(ContainerCommand command, CommandStream client, AtomicBoolean finished) {
         try {
             for (var input = client.receive(); input.isPresent(); input = client.receive()) {
-                applyInput(input.get(), command);
+                CommandMessages.apply(input.get(), command);
             }
         } catch (LinkBroken | InterruptedException gone) {
             // The client has disconnected, so the command gets a hangup signal below.
@@ -217,17 +219,6 @@ final class TaskCommands {
         }
         if (!finished.get()) {
             hangUp(command);
-        }
-    }
-
-    private static void applyInput(ExecInput input, ContainerCommand command) throws RuntimeFailure {
-        switch (input.getKindCase()) {
-            case INPUT -> command.write(input.getInput().toByteArray());
-            case END -> command.endInput();
-            case SIZE -> command.resize(size(input.getSize()));
-            case START, ACTIVATE, KIND_NOT_SET -> {
-                // Ignore input kinds added by newer clients.
-            }
         }
     }
 

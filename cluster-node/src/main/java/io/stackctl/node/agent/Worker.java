@@ -9,6 +9,7 @@ import io.stackctl.node.agent.lease.LeaseKeeper;
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.process.KernelProcesses;
 import io.stackctl.node.agent.process.Processes;
+import io.stackctl.node.agent.stream.RunStream;
 import io.stackctl.node.agent.task.Contents;
 import io.stackctl.node.agent.task.EngineWatch;
 import io.stackctl.node.agent.task.Inbox.Instructions;
@@ -404,6 +405,12 @@ public final class Worker implements AutoCloseable {
                 .map(runners::get)
                 .map(running -> running.runner().instructions().assignment())
                 .map(assignment -> new NamedContainer(assignment.key(), Labels.containerName(assignment)));
+    }
+
+    synchronized Optional<RunStream> runStream(String task) {
+        return Optional.ofNullable(byTask.get(task))
+                .map(runners::get)
+                .flatMap(running -> running.runner().runStream());
     }
 
     /** The stack that this task counts toward in a {@link FairLimit}; an empty string for an unknown task. */

@@ -16,6 +16,12 @@ public interface ContainerOperations {
     /** Attaches to the main process, without its earlier output. {@code input} also attaches stdin. */
     ContainerCommand attach(boolean input) throws RuntimeFailure;
 
+    /** Attaches to the main process of a container that has yet to start. The end of the input closes its stdin. */
+    ContainerCommand attachBeforeStart(boolean input) throws RuntimeFailure;
+
+    /** Sends a signal, such as {@code INT}, to the main process. */
+    void signal(String name) throws RuntimeFailure;
+
     /** Returns the type of the file at a path, following symbolic links; empty if it does not exist. */
     Optional<Kind> fileKind(String path) throws RuntimeFailure;
 

@@ -164,6 +164,12 @@ public final class AgentLimits {
     /** Maximum concurrent client commands in a node's containers, shared fairly between stacks. */
     public static final int MAX_COMMANDS = 64;
 
+    /** How long a one-off task waits for its client to attach or to reconnect. Clients give up sooner. */
+    public static final Duration RUN_CLIENT_TIMEOUT = Duration.ofSeconds(90);
+
+    /** How long after a failed {@code post_start} hook the engine may take to report that the container has exited. */
+    public static final Duration HOOK_EXIT_DELAY = Duration.ofSeconds(1);
+
     /** How often a watching client receives the resource usage of the node's tasks. */
     public static final Duration USAGE_INTERVAL = Duration.ofSeconds(2);
 

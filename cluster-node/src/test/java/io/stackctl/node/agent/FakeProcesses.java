@@ -39,4 +39,9 @@ record FakeProcesses(FakeRuntime engine, Supplier<Optional<OpenPorts>> ports, Li
     public Optional<OpenPorts> openPorts(ContainerState container) {
         return ports.get();
     }
+
+    @Override
+    public boolean runsIn(String container, long pid) {
+        return true;
+    }
 }

@@ -42,6 +42,11 @@ public final class ContainerClient {
         return begin(start);
     }
 
+    /** Returns the main process of a one-off task that waits for its client. */
+    public RemoteRun run(String task, Optional<Size> size) {
+        return new RemoteRun(channel, task, size);
+    }
+
     /** Opens a TCP connection to a port of the container. */
     public RemoteCommand connect(String task, int port) throws ClusterException, InterruptedException {
         return begin(ExecStart.newBuilder().setTaskId(task).setPort(port));

@@ -19,8 +19,9 @@ import java.util.Optional;
  * A command or other operation running in a task's container. One thread reads its output; other threads may write its
  * input.
  */
-public final class RemoteCommand implements AutoCloseable {
+public final class RemoteCommand implements RemoteProcess, AutoCloseable {
     private final BlockingClientCall<ExecInput, ExecOutput> call;
+    private volatile boolean cancelled;
 
     /**
      * The command to run.
@@ -85,67 +86,75 @@ public final class RemoteCommand implements AutoCloseable {
                 .build();
     }
 
-    /** Blocks until more output arrives. */
+    @Override
     public Output next() throws ClusterException, InterruptedException {
-        try {
-            while (true) {
-                var output = Optional.ofNullable(call.read())
-                        .orElseThrow(() -> new ClusterException(
-                                ClusterException.Reason.OTHER, "the connection closed before the command exited"));
-                switch (output.getKindCase()) {
-                    case OUTPUT -> {
-                        return new Output.Text(
-                                false, Bytes.of(output.getOutput().toByteArray()));
-                    }
-                    case ERROR_OUTPUT -> {
-                        return new Output.Text(
-                                true, Bytes.of(output.getErrorOutput().toByteArray()));
-                    }
-                    case EXIT_CODE -> {
-                        return new Output.Exited(output.getExitCode());
-                    }
-                    case REFUSED -> throw new ClusterException(ClusterException.Reason.REFUSED, output.getRefused());
-                    case REQUEST_ID, VOLUME, DIGEST, COPIED, BACKUP, KIND_NOT_SET -> {
-                        // These messages carry no output.
-                    }
-                }
+        while (true) {
+            Optional<Output> output = decode(receive());
+            if (output.isPresent()) {
+                return output.get();
             }
+        }
+    }
+
+    ExecOutput receive() throws ClusterException, InterruptedException {
+        try {
+            return Optional.ofNullable(call.read())
+                    .orElseThrow(() -> new ClusterException(
+                            ClusterException.Reason.OTHER, "the connection closed before the command exited"));
         } catch (StatusException failure) {
             throw Calls.toClusterException(failure);
         }
     }
 
-    /**
-     * Writes to stdin, blocking while the command reads more slowly. Returns false if the command has exited; its
-     * remaining output can still be read.
-     */
+    /** Empty for a message that carries no output. */
+    static Optional<Output> decode(ExecOutput output) throws ClusterException {
+        return switch (output.getKindCase()) {
+            case OUTPUT ->
+                Optional.of(new Output.Text(false, Bytes.of(output.getOutput().toByteArray())));
+            case ERROR_OUTPUT ->
+                Optional.of(
+                        new Output.Text(true, Bytes.of(output.getErrorOutput().toByteArray())));
+            case EXIT_CODE -> Optional.of(new Output.Exited(output.getExitCode()));
+            case REFUSED -> throw new ClusterException(ClusterException.Reason.REFUSED, output.getRefused());
+            case REQUEST_ID, VOLUME, DIGEST, COPIED, BACKUP, INPUT_CONSUMED, KIND_NOT_SET -> Optional.empty();
+        };
+    }
+
+    @Override
     public boolean write(byte[] bytes, int offset, int length) throws ClusterException, InterruptedException {
         return send(ExecInput.newBuilder()
                 .setInput(ByteString.copyFrom(bytes, offset, length))
                 .build());
     }
 
-    /** Closes the command's stdin. */
+    @Override
     public void endInput() throws ClusterException, InterruptedException {
         var _ = send(ExecInput.newBuilder()
                 .setEnd(ExecEndOfInput.getDefaultInstance())
                 .build());
     }
 
+    @Override
     public void resize(Size size) throws ClusterException, InterruptedException {
         var _ = send(ExecInput.newBuilder().setSize(message(size)).build());
     }
 
-    private synchronized boolean send(ExecInput input) throws ClusterException, InterruptedException {
+    synchronized boolean send(ExecInput input) throws ClusterException, InterruptedException {
         try {
             return call.write(input);
+        } catch (IllegalStateException closed) {
+            if (cancelled) {
+                return false;
+            }
+            throw closed;
         } catch (StatusException failure) {
             throw Calls.toClusterException(failure);
         }
     }
 
-    /** Cancels the call, which unblocks any thread that is waiting for output. */
+    @Override
     public void cancel() {
+        cancelled = true;
         call.cancel("cancelled by the client", null);
     }
 

@@ -4,6 +4,15 @@ import java.time.Duration;
 
 /** Timeouts, poll intervals and size limits of the commands. */
 public final class Limits {
+    /** The first poll interval of {@code run}, which grows to {@link #TASK_POLL_INTERVAL}. */
+    public static final Duration FIRST_TASK_POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** How long {@code run} waits for the status of a task whose stream has ended. */
+    public static final Duration TASK_STATUS_TIMEOUT = Duration.ofMinutes(1);
+
+    /** The output that {@code run} discards after stdout was closed, so that {@code | head} does not interrupt a migration. */
+    public static final long MAX_DISCARDED_BYTES = 16 << 20;
+
     private Limits() {}
 
     /** The interval between two samples of the managers' replication progress. */

@@ -3,7 +3,6 @@ package io.stackctl.cli.framework;
 import io.stackctl.cli.client.RemoteCommand.Size;
 import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,20 +47,7 @@ public final class RawTerminal implements AutoCloseable {
 
     /** Runs the callback on a separate thread when the window is resized. */
     public static void onResize(Runnable callback) {
-        try {
-            // Use reflection, because javac warns about every direct use of this class, although every JVM has it.
-            var signal = Class.forName("sun.misc.Signal");
-            var handler = Class.forName("sun.misc.SignalHandler");
-            var proxy =
-                    Proxy.newProxyInstance(RawTerminal.class.getClassLoader(), new Class<?>[] {handler}, (_, _, _) -> {
-                        callback.run();
-                        return null;
-                    });
-            signal.getMethod("handle", signal, handler)
-                    .invoke(null, signal.getConstructor(String.class).newInstance("WINCH"), proxy);
-        } catch (ReflectiveOperationException unsupported) {
-            // Without SIGWINCH, the window keeps its initial size.
-        }
+        var _ = SignalTrap.set("WINCH", callback);
     }
 
     private void restore() {

@@ -83,6 +83,15 @@ public final class KernelProcesses implements Processes {
     }
 
     @Override
+    public boolean runsIn(String container, long pid) {
+        try {
+            return belongsTo(directory(pid), container) && !stat(pid)[STATE_FIELD].equals("Z");
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+
+    @Override
     public void hangUp(String container, long pid) {
         try {
             if (!container.isEmpty() && pid > 0 && belongsTo(directory(pid), container)) {

@@ -20,6 +20,9 @@ public interface Processes {
     /** Returns the listening ports of a running container; empty if they cannot be determined. */
     Optional<OpenPorts> openPorts(ContainerState container);
 
+    /** Returns whether the process is visible, belongs to the container with this ID, and has not exited. */
+    boolean runsIn(String container, long pid);
+
     /** Sends SIGHUP to a process, but only if it belongs to the container with this ID. */
     void hangUp(String container, long pid);
 

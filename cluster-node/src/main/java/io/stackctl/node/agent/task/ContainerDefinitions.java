@@ -45,7 +45,7 @@ public final class ContainerDefinitions {
             List<FileBind> files,
             TaskTemplate template)
             throws RuntimeFailure {
-        var spec = task.spec();
+        var spec = AttachedStart.attachment(task).applyTo(task.spec());
         var hostname = spec.container().naming().hostname();
         return new ContainerDefinition(
                 Labels.containerName(task),

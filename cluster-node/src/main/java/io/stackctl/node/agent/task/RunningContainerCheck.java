@@ -8,8 +8,10 @@ import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Health;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.TaskAssignment;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -23,6 +25,7 @@ final class RunningContainerCheck {
     private final EngineRetries retries;
     private final ListeningPortCheck portCheck;
     private final StaleImageCheck staleImageCheck;
+    private Optional<Duration> hookFailedAt = Optional.empty();
 
     RunningContainerCheck(
             TaskRunnerContext context,
@@ -63,6 +66,10 @@ final class RunningContainerCheck {
                 yield NextStep.ON_SIGNAL;
             }
             case TaskHooks.PostStart.Failed(String error) -> {
+                if (mayHaveFinished(task)) {
+                    tracker.setWarning(error, true);
+                    yield NextStep.onSignalOrAfter(AgentLimits.HOOK_EXIT_DELAY);
+                }
                 int exitCode = taskContainer.stop(task, container);
                 tracker.setStatus(Statuses.failed(statusWith(container), now(), error, Optional.of(exitCode)));
                 yield NextStep.ON_SIGNAL;
@@ -75,6 +82,15 @@ final class RunningContainerCheck {
                 yield next;
             }
         };
+    }
+
+    /** A short one-off command takes its hooks with it when it exits, which must not fail the command. */
+    private boolean mayHaveFinished(TaskAssignment task) {
+        Duration now = context.leases().clock().uptime();
+        Duration failedAt = hookFailedAt.orElse(now);
+        hookFailedAt = Optional.of(failedAt);
+        return RunOnce.source(task.spec()).isPresent()
+                && now.minus(failedAt).compareTo(AgentLimits.HOOK_EXIT_DELAY) < 0;
     }
 
     private NextStep checkHealth(TaskAssignment task, ContainerState container) throws RuntimeFailure {

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskWarning;
+import io.stackctl.node.agent.stream.RunStream;
 import io.stackctl.node.agent.task.Inbox.Instructions;
 import io.stackctl.node.docker.ContainerRuntime.Created;
 import io.stackctl.node.docker.ContainerState;
@@ -41,6 +42,7 @@ public final class TaskRunner implements Runnable {
     private final TaskStatusTracker tracker;
     private final TaskContainer taskContainer;
     private final ContainerStart starter;
+    private final Optional<AttachedStart> attached;
     private final StartQueue queue;
     private final TaskHooks hooks;
     private final TaskVolumes volumes;
@@ -69,6 +71,7 @@ public final class TaskRunner implements Runnable {
         this.outage = new EngineOutage(context.processes(), context.leases().clock(), newOnNode);
         this.taskContainer = new TaskContainer(context, recorded.flatMap(Status::container));
         this.starter = new ContainerStart(context, outage);
+        this.attached = AttachedStart.of(context, instructions.assignment(), inbox::signal);
         this.hooks = new TaskHooks(context, inbox::signal);
         this.tracker = new TaskStatusTracker(context.clock(), this::report, recorded);
         this.queue = new StartQueue(context, inbox, tracker);
@@ -89,6 +92,11 @@ public final class TaskRunner implements Runnable {
 
     public TaskContainer container() {
         return taskContainer;
+    }
+
+    /** Present if the task belongs to an attached {@code stackctl run}. */
+    public Optional<RunStream> runStream() {
+        return attached.map(AttachedStart::stream);
     }
 
     public Instructions instructions() {
@@ -275,7 +283,12 @@ public final class TaskRunner implements Runnable {
         ContainerState container = found.get();
         return switch (container.condition()) {
             case CREATED -> instructions.confirmed() ? start(instructions.assignment(), container) : NextStep.ON_SIGNAL;
-            case RUNNING -> runningCheck.run(instructions.assignment(), container);
+            case RUNNING -> {
+                if (attached.isPresent()) {
+                    attached.get().checkRunning(instructions.assignment(), container);
+                }
+                yield runningCheck.run(instructions.assignment(), container);
+            }
             case EXITED, DEAD -> {
                 tracker.setStatus(taskContainer.exitStatus(key, tracker.status(), container));
                 yield NextStep.ON_SIGNAL;
@@ -304,8 +317,17 @@ public final class TaskRunner implements Runnable {
         if (hookWait.isPresent()) {
             return waitWithMessage(hookWait.get());
         }
+        Optional<Duration> clientWait = attached.isPresent() ? attached.get().remainingWait() : Optional.empty();
+        if (clientWait.isPresent()) {
+            tracker.setWaiting(AttachedStart.WAIT_MESSAGE);
+            return NextStep.onSignalOrAfter(clientWait.get());
+        }
         volumes.recordUse(task);
-        starter.run(task, container, queue);
+        if (attached.isPresent()) {
+            attached.get().run(task, container, starter, queue);
+        } else {
+            starter.run(task, container, queue);
+        }
         return NextStep.NOW;
     }
 
@@ -368,6 +390,7 @@ public final class TaskRunner implements Runnable {
     private void report(Status status) {
         if (status.phase().terminal()) {
             context.images().release(key);
+            attached.ifPresent(start -> start.taskEnded(status.error()));
         }
         if (!inbox.instructions().deleted()) {
             context.reporter().report(key, status);

@@ -22,6 +22,7 @@ import io.stackctl.node.control.session.CommandRelay;
 import io.stackctl.node.trust.AuditLog;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.spec.project.RunAttachment;
 import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
@@ -114,7 +115,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
             var state = publisher.state();
             var node = start.hasWatch()
                     ? new NodeId(start.getWatch())
-                    : recordAccess(requireAccess(state, task(state, start.getTaskId())), start)
+                    : recordAccess(requireAccess(state, task(state, start)), start)
                             .node()
                             .orElseThrow();
             var session = session(state, node, start);
@@ -153,7 +154,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         private Task recordAccess(Task task, ExecStart start) throws InterruptedException {
             if (!start.hasStatPath()) {
                 var operation = switch (start.getUseCase()) {
-                    case ATTACH -> "attach";
+                    case ATTACH, RUN -> "attach";
                     case TAKE, PUT -> "copy";
                     case PORT -> "port-forward";
                     case USE_NOT_SET, STAT_PATH, WATCH, VOLUME -> "exec";
@@ -195,13 +196,15 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         }
     }
 
-    private static Task task(ClusterState state, String id) throws StatusException {
+    private static Task task(ClusterState state, ExecStart start) throws StatusException {
+        String id = start.getTaskId();
         var task = state.tasks()
                 .values()
                 .filter(candidate -> candidate.id().value().equals(id))
                 .findFirst()
                 .orElseThrow(() -> Replies.notFound("no such task: " + id));
-        if (task.node().isEmpty() || !task.phase().started()) {
+        // The client of a run may reconnect for the last output of a task that has ended.
+        if (task.node().isEmpty() || !(task.phase().started() || start.hasRun())) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("task " + id + " is not running")
                     .asException();
@@ -212,15 +215,22 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
     private AgentSession session(ClusterState state, NodeId node, ExecStart start)
             throws StatusException, InterruptedException {
         var session = awaitSession(state, node).orElseThrow(() -> notConnected(state, node));
-        boolean isExec = start.getUseCase() == ExecStart.UseCase.USE_NOT_SET;
-        int format = start.hasPort() ? ExecLimits.PORT_FORWARD_FORMAT : ExecLimits.CONTAINER_OPERATIONS_FORMAT;
-        if (!session.acceptsCommands() || (!isExec && session.maxLogFormat() < format)) {
+        if (!session.acceptsCommands() || session.maxLogFormat() < requiredFormat(start)) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("the daemon on node " + hostname(state, node)
                             + " is too old to support this operation remotely; upgrade it")
                     .asException();
         }
         return session;
+    }
+
+    private static int requiredFormat(ExecStart start) {
+        return switch (start.getUseCase()) {
+            case USE_NOT_SET -> 0;
+            case ATTACH, STAT_PATH, TAKE, PUT, WATCH, VOLUME -> ExecLimits.CONTAINER_OPERATIONS_FORMAT;
+            case PORT -> ExecLimits.PORT_FORWARD_FORMAT;
+            case RUN -> RunAttachment.FORMAT;
+        };
     }
 
     /** Waits for the node's session: a node that is up connects to a new leader within seconds. */

@@ -14,6 +14,7 @@ import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Privileges;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.project.ExposedPorts;
+import io.stackctl.spec.project.RunAttachment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,10 @@ public final class ContainerRequest {
         var body = object();
         body.put("Image", StoredReference.inEngine(spec.image()));
         command(body, spec.command());
+        if (RunAttachment.of(definition.spec()) == RunAttachment.INPUT_AND_OUTPUT) {
+            // StdinOnce passes the end of the client's input on to the process.
+            body.put("OpenStdin", true).put("StdinOnce", true);
+        }
         putStrings(body, "Env", definition.environment());
         definition.hostname().ifPresent(name -> body.put("Hostname", name));
         spec.naming().domain().ifPresent(domain -> body.put("Domainname", domain));

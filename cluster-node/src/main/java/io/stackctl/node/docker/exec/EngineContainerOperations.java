@@ -17,7 +17,17 @@ public record EngineContainerOperations(EngineHttp http, String container) imple
 
     @Override
     public ContainerCommand attach(boolean input) throws RuntimeFailure {
-        return EngineAttachment.start(http, container, input);
+        return EngineAttachment.start(http, container, input, false);
+    }
+
+    @Override
+    public ContainerCommand attachBeforeStart(boolean input) throws RuntimeFailure {
+        return EngineAttachment.start(http, container, input, true);
+    }
+
+    @Override
+    public void signal(String name) throws RuntimeFailure {
+        var _ = http.call(EngineCall.post("containers", container, "kill").with("signal", name));
     }
 
     private EngineFiles files() {

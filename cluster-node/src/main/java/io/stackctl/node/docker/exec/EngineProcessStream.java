@@ -8,6 +8,7 @@ import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
 import io.stackctl.node.docker.http.EngineStream;
 import java.io.IOException;
+import java.net.SocketException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -24,6 +25,7 @@ final class EngineProcessStream implements ContainerCommand {
 
     private boolean stderr;
     private volatile boolean closed;
+    private volatile boolean inputWritten;
 
     /** The process at the other end of the stream. */
     interface RemoteProcess {
@@ -51,7 +53,7 @@ final class EngineProcessStream implements ContainerCommand {
     public Optional<Output> next() throws RuntimeFailure {
         try {
             while (!terminal && remaining == 0) {
-                int kind = stream.read();
+                int kind = readFrameKind();
                 if (kind < 0) {
                     return Optional.empty();
                 }
@@ -59,6 +61,9 @@ final class EngineProcessStream implements ContainerCommand {
                 remaining = readFrameLength();
             }
             var bytes = stream.read(terminal ? EngineLimits.STREAM_BYTES : remaining);
+            if (bytes.length == 0 && !terminal) {
+                throw new IOException("the engine's output ended in the middle of a frame");
+            }
             remaining -= terminal ? 0 : bytes.length;
             return bytes.length == 0 ? Optional.empty() : Optional.of(new Output(stderr, Bytes.of(bytes)));
         } catch (IOException failure) {
@@ -66,6 +71,21 @@ final class EngineProcessStream implements ContainerCommand {
                 return Optional.empty();
             }
             throw http.connectionLost(failure);
+        }
+    }
+
+    /**
+     * If the process exits without reading all input, a Unix socket reports a reset after the last output. {@link #exitCode}
+     * tells that from the loss of the engine.
+     */
+    private int readFrameKind() throws IOException {
+        try {
+            return stream.read();
+        } catch (SocketException reset) {
+            if (inputWritten && "unix".equals(http.address().getScheme())) {
+                return -1;
+            }
+            throw reset;
         }
     }
 
@@ -87,6 +107,7 @@ final class EngineProcessStream implements ContainerCommand {
 
     @Override
     public void write(byte[] input) {
+        inputWritten = true;
         try {
             stream.write(input);
         } catch (IOException ended) {

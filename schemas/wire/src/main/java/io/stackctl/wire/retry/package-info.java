@@ -1,4 +1,4 @@
-/** The delay between retries, for the CLI and the daemon. */
+/** Retry delays and resendable messages, for the CLI and the daemon. */
 @NullMarked
 package io.stackctl.wire.retry;
 

@@ -4,6 +4,9 @@ import java.time.Duration;
 
 /** Timeouts and size limits of the client. */
 public final class Limits {
+    /** How long {@code run} tries to resume its stream. The node waits longer. */
+    public static final Duration RUN_RECONNECT_TIMEOUT = Duration.ofMinutes(1);
+
     private Limits() {}
 
     /** The deadline of an ordinary call. */

@@ -57,7 +57,8 @@ public final class AttachCommand implements Callable<Integer> {
                     .findFirst()
                     .map(service -> service.spec().container().command())
                     .orElseThrow();
-            boolean forwardStdin = process.openStdin() && !noInput;
+            boolean forwardStdin =
+                    process.openStdin() && !noInput && InputSource.of(context.terminal()) != InputSource.NONE;
             boolean rawMode =
                     forwardStdin && process.tty() && context.terminal().inIsTerminal();
             var size = process.tty() ? Optional.of(TerminalSession.size()) : Optional.<Size>empty();
@@ -75,7 +76,7 @@ public final class AttachCommand implements Callable<Integer> {
                 } else if (forwardStdin) {
                     session.forwardInput(in);
                 }
-                return session.streamOutput();
+                return session.streamOutput(0).orElse(ExitCode.SUCCESS.number());
             } catch (ClusterException failure) {
                 if (detached.get()) {
                     return ExitCode.SUCCESS.number();

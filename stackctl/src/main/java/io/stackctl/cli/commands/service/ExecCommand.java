@@ -1,14 +1,11 @@
 package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.client.RemoteCommand;
-import io.stackctl.cli.client.RemoteCommand.Size;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
-import io.stackctl.cli.framework.CommandException;
-import io.stackctl.cli.framework.RawTerminal;
+import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.SpecCustomizer;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,6 +22,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl exec demo_web.2 -- cat /etc/hostname",
             "  stackctl exec -i demo_db psql -U app < dump.sql",
             "",
+            "Without -i or -T, stdin is left unread.",
             "For a service, the first running task is used or, if there is none, a task that is not healthy yet.",
             "Specify a task by its name in stackctl ps, its container name in docker ps, or its ID.",
             "stackctl exits with the command's exit code. If stackctl is interrupted or loses its "
@@ -39,20 +37,8 @@ public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "Command and arguments")
     private List<String> command = List.of();
 
-    @Option(
-            names = {"-i", "--interactive"},
-            description = "Forward stdin to the command")
-    private boolean interactive;
-
-    @Option(
-            names = {"-t", "--tty"},
-            description = "Allocate a pseudo-TTY")
-    private boolean tty;
-
-    @Option(
-            names = {"-T", "--no-tty"},
-            description = "Do not allocate a pseudo-TTY (overrides -t)")
-    private boolean noTty;
+    @Mixin
+    private final StreamOptions streamOptions = new StreamOptions();
 
     @Mixin
     private final ProcessOptions process = new ProcessOptions();
@@ -73,36 +59,23 @@ public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
     @Override
     public Integer call() throws Exception {
         var program = ContainerArguments.program(target, command);
-        boolean rawMode = tty && !noTty && interactive;
-        if (rawMode && !context.terminal().inIsTerminal()) {
-            throw CommandException.error("the input device is not a TTY: omit -t, or pass -T");
-        }
+        var streams = streamOptions.resolve(context.terminal(), StreamOptions.Form.EXEC);
         try (var client = context.connect()) {
             var request = execRequest(
                     RunningTask.find(client, LocalProject.service(context, client, target))
                             .id()
                             .value(),
-                    program);
-            var raw = rawMode ? RawTerminal.enter() : Optional.<RawTerminal>empty();
+                    program,
+                    streams);
             try (var remote = client.containers().exec(request)) {
-                var session = new TerminalSession(context.terminal(), remote);
-                if (interactive) {
-                    session.forwardInput(context.terminal().in());
-                }
-                if (raw.isPresent()) {
-                    session.trackWindowSize();
-                }
-                return session.streamOutput();
-            } finally {
-                raw.ifPresent(RawTerminal::close);
+                return streams.relay(remote, 0).orElse(ExitCode.SUCCESS.number());
             }
         }
     }
 
-    private RemoteCommand.Request execRequest(String task, List<String> program) {
+    private RemoteCommand.Request execRequest(String task, List<String> program, ProcessStreams streams) {
         var variables = LocalVariables.resolve(process.environment, context.environment());
-        var size = tty && !noTty ? Optional.of(TerminalSession.size()) : Optional.<Size>empty();
         return new RemoteCommand.Request(
-                task, program, variables, process.user, process.directory, size, interactive, privileged);
+                task, program, variables, process.user, process.directory, streams.size(), streams.input(), privileged);
     }
 }

@@ -4,6 +4,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.convert.NewService;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.Hooks;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
@@ -17,7 +18,13 @@ final class OneOffTask {
     private OneOffTask() {}
 
     /** Overrides for the source service or image; an empty value overrides nothing. */
-    record Overrides(List<String> command, List<String> environment, String user, String directory) {}
+    record Overrides(
+            List<String> command,
+            List<String> environment,
+            String user,
+            String directory,
+            boolean tty,
+            boolean openStdin) {}
 
     static ServiceSpec fromService(ServiceSpec service, String name, Overrides overrides) {
         return RunOnce.like(
@@ -57,9 +64,11 @@ final class OneOffTask {
                 overrides.directory().isEmpty() ? command.workingDirectory() : Optional.of(overrides.directory()),
                 overrides.user().isEmpty() ? command.user() : Optional.of(overrides.user()),
                 base.groups(),
-                base.tty(),
-                base.openStdin(),
-                base.init());
+                overrides.tty(),
+                overrides.openStdin(),
+                base.init(),
+                // As in Compose, the other hooks belong to the service and not to a one-off command.
+                new Hooks(List.of(), command.hooks().postStart(), List.of()));
     }
 
     private static String name(String variable) {

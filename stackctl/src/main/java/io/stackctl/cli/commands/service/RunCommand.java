@@ -1,32 +1,28 @@
 package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.LogFeed;
 import io.stackctl.cli.client.Requests;
-import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.client.Responses.LoggedLine;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.framework.Interruption;
-import io.stackctl.cli.framework.Limits;
 import io.stackctl.cli.framework.SpecCustomizer;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.cluster.Node;
-import io.stackctl.cluster.Phase;
-import io.stackctl.cluster.Task;
 import io.stackctl.compose.model.ImageReference;
 import io.stackctl.diagnostic.Suggestion;
+import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.RunAttachment;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,12 +37,15 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl run demo_web ./migrate --to latest",
             "  stackctl run -e LEVEL=debug demo_web",
+            "  stackctl run -it demo_web sh",
+            "  stackctl run -i demo_db psql -h db < dump.sql",
             "  stackctl run alpine:3 date",
             "",
             "The container uses the service's image, networks, secrets, configs, volumes and limits, and "
                     + "runs on any suitable node.",
             "If the service has a local volume, it runs on the node of the service's first replica.",
-            "stackctl streams the command's output and exits with its exit code.",
+            "stackctl passes on redirected input, output and signals, and exits with the command's exit code.",
+            "In a project, dependencies are started first, and a service's short name implies -i, and -t at a terminal.",
             "The command runs once. It is not restarted if it fails, or if its node is lost or drained."
         })
 public final class RunCommand implements Callable<Integer>, SpecCustomizer {
@@ -82,6 +81,12 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
             description = "Name of the one-off service (default: a generated name)")
     private String name = "";
 
+    @Option(names = "--no-deps", description = "Do not start or wait for the dependencies of a project's service")
+    private boolean noDependencies;
+
+    @Mixin
+    private final StreamOptions streamOptions = new StreamOptions();
+
     @Mixin
     private final ProcessOptions process = new ProcessOptions();
 
@@ -101,34 +106,91 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            if (BARE_NAME.matcher(source).matches()) {
-                source = LocalProject.service(context, client, source);
-            }
-            var service = client.services(Optional.empty(), List.of(source)).services().stream()
-                    .filter(candidate -> candidate.name().equals(source)
-                            || candidate.service().id().value().equals(source))
-                    .findFirst();
-            var overrides = new OneOffTask.Overrides(
-                    ContainerArguments.withoutSeparator(command),
-                    LocalVariables.resolve(process.environment, context.environment()),
-                    process.user,
-                    process.directory);
+            String serviceName =
+                    BARE_NAME.matcher(source).matches() ? LocalProject.service(context, client, source) : source;
+            var form = serviceName.equals(source) ? StreamOptions.Form.RUN : StreamOptions.Form.PROJECT_RUN;
+            Optional<ServiceState> service = find(client, serviceName);
             if (service.isEmpty()) {
                 rejectMistypedServiceName(client);
             }
-            var spec = service.isPresent()
-                    ? OneOffTask.fromService(
-                            service.get().spec(), name(service.get().name()), overrides)
-                    : OneOffTask.fromImage(image(), name("run"), overrides);
-            var created = client.createService(request(spec, service.isEmpty()));
-            if (detach) {
-                context.printLine(created.name());
-                return ExitCode.SUCCESS.number();
-            }
-            try (var _ = new Interruption(() -> removeIfRequested(client, created.id()))) {
-                return followAndCleanUp(client, created.id());
-            }
+            return detach ? runDetached(client, service) : runAttached(client, service, form);
         }
+    }
+
+    private static Optional<ServiceState> find(ClusterClient client, String nameOrId)
+            throws ClusterException, InterruptedException {
+        return client.services(Optional.empty(), List.of(nameOrId)).services().stream()
+                .filter(candidate -> candidate.name().equals(nameOrId)
+                        || candidate.service().id().value().equals(nameOrId))
+                .findFirst();
+    }
+
+    private int runDetached(ClusterClient client, Optional<ServiceState> service)
+            throws CommandException, ClusterException, InterruptedException {
+        ServiceSpec spec = spec(service, streamOptions.requestsTerminal(), streamOptions.requestsInput());
+        create(client, service, spec);
+        context.printLine(spec.name());
+        InputSource input = InputSource.of(context.terminal());
+        if ((input == InputSource.FILE || input == InputSource.PIPE) && input.hasPendingInput(context.terminal())) {
+            context.printNotice("warning: stdin is not passed to a detached command");
+        }
+        return ExitCode.SUCCESS.number();
+    }
+
+    private int runAttached(ClusterClient client, Optional<ServiceState> service, StreamOptions.Form form)
+            throws CommandException, ClusterException, InterruptedException {
+        ProcessStreams streams = streamOptions.resolve(context.terminal(), form);
+        List<Node> oldNodes = oldNodes(client, service);
+        if (!oldNodes.isEmpty()) {
+            if (streamOptions.requestsInput() || streamOptions.requestsTerminal() || LoggedRun.losesInput(streams)) {
+                throw LoggedRun.unsupported(
+                        oldNodes.getFirst(), "the command cannot get input or a terminal, and was not started");
+            }
+            streams = streams.withoutTerminal();
+        }
+        Optional<Node> oldManager = oldNodes.stream()
+                .filter(node -> node.role() == Node.Role.MANAGER)
+                .findFirst();
+        ServiceSpec spec = spec(service, streams.tty(), false);
+        if (oldManager.isEmpty()) {
+            spec = (streams.input() ? RunAttachment.INPUT_AND_OUTPUT : RunAttachment.OUTPUT).applyTo(spec);
+        }
+        return new ForegroundRun(context, client, spec, create(client, service, spec), streams, remove)
+                .follow(oldManager);
+    }
+
+    /** The nodes that may have to relay or run the task, but cannot attach to it. */
+    private static List<Node> oldNodes(ClusterClient client, Optional<ServiceState> service)
+            throws ClusterException, InterruptedException {
+        Predicate<Node> allowed =
+                service.isPresent() ? Constraints.allowed(service.get().spec().placement()) : _ -> true;
+        return client.nodes().nodes().stream()
+                .filter(LoggedRun::isTooOld)
+                .filter(node -> node.role() == Node.Role.MANAGER || (node.takesNewTasks() && allowed.test(node)))
+                .toList();
+    }
+
+    private ServiceSpec spec(Optional<ServiceState> service, boolean tty, boolean openStdin) throws CommandException {
+        var overrides = new OneOffTask.Overrides(
+                ContainerArguments.withoutSeparator(command),
+                LocalVariables.resolve(process.environment, context.environment()),
+                process.user,
+                process.directory,
+                tty,
+                openStdin);
+        return service.isPresent()
+                ? OneOffTask.fromService(
+                        service.get().spec(), name(service.get().name()), overrides)
+                : OneOffTask.fromImage(image(), name("run"), overrides);
+    }
+
+    /** Creates the one-off service once its dependencies are up, and returns its ID. */
+    private String create(ClusterClient client, Optional<ServiceState> service, ServiceSpec spec)
+            throws CommandException, ClusterException, InterruptedException {
+        if (service.isPresent() && !noDependencies) {
+            RunDependencies.start(context, client, service.get());
+        }
+        return client.createService(request(spec, service.isEmpty())).id();
     }
 
     /** Treats a bare name that resembles a service's name as a typo, rather than run an unrelated public image. */
@@ -171,110 +233,5 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 ? RegistryCredentials.of(context, List.of(spec.container().image()))
                 : new TreeMap<String, String>();
         return new Requests.Service(spec, newImage, false, credentials);
-    }
-
-    /**
-     * Streams the task's output, and removes the one-off service (unless {@code --rm=false}) even if streaming fails.
-     */
-    private int followAndCleanUp(ClusterClient client, String id)
-            throws CommandException, ClusterException, InterruptedException {
-        try {
-            return follow(client, id);
-        } finally {
-            removeIfRequested(client, id);
-        }
-    }
-
-    private int follow(ClusterClient client, String id)
-            throws CommandException, ClusterException, InterruptedException {
-        var request = new Requests.Logs("", List.of(id), true, Optional.empty(), Optional.empty(), Optional.empty());
-        try (var feed = client.logs(request, this::warn)) {
-            var message = "";
-            while (true) {
-                var line = feed.next(Limits.TASK_POLL_INTERVAL);
-                if (line.isPresent()) {
-                    print(line.get());
-                    continue;
-                }
-                var tasks = tasks(client, id);
-                var task = OneOffTask.current(tasks.services().getFirst().tasks());
-                if (task.filter(OneOffTask::isFinished).isPresent()) {
-                    return reportOutcome(feed, task.get());
-                }
-                var problem =
-                        task.flatMap(current -> problem(current, tasks.nodes())).orElse("");
-                if (!problem.isEmpty() && !problem.equals(message)) {
-                    message = problem;
-                    warn(problem);
-                }
-            }
-        }
-    }
-
-    private static Responses.Tasks tasks(ClusterClient client, String id)
-            throws CommandException, ClusterException, InterruptedException {
-        var tasks = client.tasks(Optional.empty(), List.of(id));
-        if (tasks.services().isEmpty()) {
-            throw CommandException.error("the task was removed before it finished, so its exit code is unknown");
-        }
-        return tasks;
-    }
-
-    private static Optional<String> problem(Task task, List<Node> nodes) {
-        return nodes.stream()
-                .filter(node -> task.node().equals(Optional.of(node.id())))
-                .filter(node -> node.status().state() == Node.State.DOWN)
-                .findFirst()
-                .map(node -> "node " + node.description().hostname()
-                        + " is not responding; the command may still be running there, and its result will be reported "
-                        + "when the node returns")
-                .or(() -> task.status().error())
-                .or(task::volumeWait);
-    }
-
-    private int reportOutcome(LogFeed feed, Task task) throws ClusterException, InterruptedException {
-        feed.finish();
-        for (var line = feed.next(); line.isPresent(); line = feed.next()) {
-            print(line.get());
-        }
-        var status = task.status();
-        if (status.exitCode().isEmpty()) {
-            warn(status.error()
-                    .orElse(
-                            task.phase() == Phase.ORPHANED
-                                    ? "the task was lost, and the outcome of its command is unknown: "
-                                            + status.message()
-                                    : "the task ended before its command started"));
-        } else if (task.phase() == Phase.SHUTDOWN) {
-            warn("the command was stopped before it finished, for example because its node was drained");
-        }
-        return status.exitCode().orElse(ExitCode.ERROR.number());
-    }
-
-    private void print(LoggedLine line) {
-        var stream =
-                line.stderr() ? context.terminal().err() : context.terminal().out();
-        byte[] text = line.text().toArray();
-        stream.write(text, 0, text.length);
-        stream.print('\n');
-        stream.flush();
-    }
-
-    private void warn(String message) {
-        context.terminal().err().println("warning: " + message);
-    }
-
-    /** Removes the service. Also called when the user interrupts the command. */
-    private void removeIfRequested(ClusterClient client, String id) {
-        if (!remove) {
-            return;
-        }
-        try {
-            client.removeServices(List.of(id));
-        } catch (ClusterException failure) {
-            warn("could not remove the one-off service (run stackctl service rm " + id + "): " + failure.getMessage());
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -1,0 +1,150 @@
+package io.stackctl.node.agent.stream;
+
+import io.stackctl.node.docker.ContainerCommand;
+import io.stackctl.node.docker.RuntimeFailure;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Reads the rest of a process's output as soon as the process exits. Two seconds after an exit, the engine silently discards the
+ * output that is still in its pipes, which would cut off the end for a slow client. While the process runs, backpressure applies.
+ */
+public final class DrainedCommand implements ContainerCommand {
+    private final ContainerCommand command;
+    private final Predicate<MainProcess> isRunning;
+    private final Deque<Output> buffer = new ArrayDeque<>();
+    private volatile Optional<MainProcess> process = Optional.empty();
+    private Optional<RuntimeFailure> failure = Optional.empty();
+    private int bufferedBytes;
+    private boolean lookupStarted;
+    private long polledAt;
+    private boolean exited;
+    private boolean ended;
+
+    private DrainedCommand(ContainerCommand command, Predicate<MainProcess> isRunning) {
+        this.command = command;
+        this.isRunning = isRunning;
+    }
+
+    /** {@code isRunning} must not ask the engine, which does not respond during those two seconds. */
+    public static ContainerCommand of(ContainerCommand command, Predicate<MainProcess> isRunning) {
+        var drained = new DrainedCommand(command, isRunning);
+        Thread.ofVirtual().name("command-output").start(drained::readAhead);
+        return drained;
+    }
+
+    private void readAhead() {
+        try {
+            Optional<Output> output = command.next();
+            while (output.isPresent() && put(output.get())) {
+                output = command.next();
+            }
+            end(Optional.empty());
+        } catch (RuntimeFailure broken) {
+            end(Optional.of(broken));
+        } catch (InterruptedException _) {
+            end(Optional.of(interrupted()));
+        }
+    }
+
+    private static RuntimeFailure interrupted() {
+        return new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the node's daemon is stopping");
+    }
+
+    /** Returns when there is room for more output; false if the command was closed. */
+    private synchronized boolean put(Output output) throws InterruptedException {
+        buffer.add(output);
+        bufferedBytes += output.bytes().size();
+        notifyAll();
+        if (bufferedBytes >= Limits.READ_AHEAD_BYTES && !lookupStarted) {
+            lookupStarted = true;
+            polledAt = System.nanoTime();
+            Thread.ofVirtual().name("command-process").start(this::lookUpProcess);
+        }
+        while (!ended && bufferedBytes >= (exited ? Limits.DRAIN_BYTES : Limits.READ_AHEAD_BYTES)) {
+            wait(Limits.EXIT_POLL_INTERVAL.toMillis());
+            pollProcess();
+        }
+        if (exited) {
+            pollProcess();
+        }
+        return !ended;
+    }
+
+    /** A process that is unknown counts as exited, which at worst fills the larger buffer. */
+    private void pollProcess() {
+        if (System.nanoTime() - polledAt >= Limits.EXIT_POLL_INTERVAL.toNanos()) {
+            polledAt = System.nanoTime();
+            exited = process.filter(isRunning).isEmpty();
+        }
+    }
+
+    private void lookUpProcess() {
+        try {
+            process = command.process();
+        } catch (RuntimeFailure _) {
+            // The process stays unknown. The stream itself reports the loss of the engine.
+        }
+    }
+
+    private synchronized void end(Optional<RuntimeFailure> cause) {
+        failure = cause;
+        ended = true;
+        notifyAll();
+    }
+
+    @Override
+    public synchronized Optional<Output> next() throws RuntimeFailure {
+        try {
+            while (buffer.isEmpty() && !ended) {
+                wait();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw interrupted();
+        }
+        if (!buffer.isEmpty()) {
+            Output output = buffer.remove();
+            bufferedBytes -= output.bytes().size();
+            notifyAll();
+            return Optional.of(output);
+        }
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void write(byte[] input) throws RuntimeFailure {
+        command.write(input);
+    }
+
+    @Override
+    public void endInput() throws RuntimeFailure {
+        command.endInput();
+    }
+
+    @Override
+    public void resize(Size size) throws RuntimeFailure {
+        command.resize(size);
+    }
+
+    @Override
+    public int exitCode() throws RuntimeFailure, InterruptedException {
+        return command.exitCode();
+    }
+
+    @Override
+    public Optional<MainProcess> process() throws RuntimeFailure {
+        return command.process();
+    }
+
+    @Override
+    public void close() {
+        command.close();
+        end(Optional.empty());
+    }
+}

@@ -1,0 +1,20 @@
+package io.stackctl.node.agent.stream;
+
+import java.time.Duration;
+
+/** Limits for the streams of container processes. */
+final class Limits {
+    /** The output that is buffered while a process runs. */
+    static final int READ_AHEAD_BYTES = 128 << 10;
+
+    /** The output that is buffered after a process has exited. It must exceed the engine's own buffers. */
+    static final int DRAIN_BYTES = 4 << 20;
+
+    /** How often a process with a full buffer is checked. It must be well below the engine's two seconds. */
+    static final Duration EXIT_POLL_INTERVAL = Duration.ofMillis(250);
+
+    /** The largest input message of a run. */
+    static final int MAX_INPUT_BYTES = 64 << 10;
+
+    private Limits() {}
+}
