@@ -328,13 +328,15 @@ class ExecTest {
                 .isEqualTo("demo_web\n");
     }
 
-@Test
-void runPassesBinaryInputAndOutputUnchanged() {
-var text = "no newline\0\r".repeat(1 << 16);
-var ended = host.run(text.getBytes(StandardCharsets.US_ASCII), "run", "demo_web", "cat");
-assertThat(ended.code()).as(ended.errors()).isZero();
-assertThat(ended.output().equals(text)).as("the input is returned unchanged").isTrue();
-}
+    @Test
+    void runPassesBinaryInputAndOutputUnchanged() {
+        var text = "no newline\0\r".repeat(1 << 16);
+        var ended = host.run(text.getBytes(StandardCharsets.US_ASCII), "run", "demo_web", "cat");
+        assertThat(ended.code()).as(ended.errors()).isZero();
+        assertThat(ended.output().equals(text))
+                .as("the input is returned unchanged")
+                .isTrue();
+    }
 
     @Test
     void anImageThatIsNotThereEndsARunWithTheReason() {

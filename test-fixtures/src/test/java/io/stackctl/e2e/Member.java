@@ -107,8 +107,10 @@ public final class Member {
         awaitDaemon();
     }
 
-/** Sets variables for the daemon, from its next start. */
-void setVariables(Map<String, String> variables) { build = Map.copyOf(variables); }
+    /** Sets variables for the daemon, from its next start. */
+    void setVariables(Map<String, String> variables) {
+        build = Map.copyOf(variables);
+    }
 
     /** Installs an earlier version without starting its daemon. */
     void install(Path tree) {

@@ -1,7 +1,5 @@
 package io.stackctl.node.agent;
 
-import io.stackctl.spec.project.RunAttachment;
-import io.stackctl.node.limits.AgentLimits;
 import static io.stackctl.fixtures.AssignmentBuilder.task;
 import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Phase;
 import io.stackctl.fixtures.Await;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.spec.project.RunAttachment;
 import io.stackctl.wire.proto.ExecEndOfInput;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
@@ -81,30 +81,30 @@ class TaskCommandsTest {
         assertThat(received(2).getLast().getRefused()).isEqualTo("task other is no longer on this node");
     }
 
-@Test
-void aRunStartsOnlyOnceItsClientIsAttached() {
-bench.follow(nodeState(2).with(task("once").attached(RunAttachment.OUTPUT)));
-bench.awaitMessage("once", "to attach");
-assertThat(bench.engine.starts("once")).isZero();
+    @Test
+    void aRunStartsOnlyOnceItsClientIsAttached() {
+        bench.follow(nodeState(2).with(task("once").attached(RunAttachment.OUTPUT)));
+        bench.awaitMessage("once", "to attach");
+        assertThat(bench.engine.starts("once")).isZero();
 
-var request = ExecRequest.newBuilder().setId("r1");
-request.getStartBuilder().setTaskId("once").getRunBuilder();
-commands.start(request.build());
-bench.await("once", Phase.RUNNING);
-assertThat(received(3).getLast().hasInputConsumed()).isTrue();
-}
+        var request = ExecRequest.newBuilder().setId("r1");
+        request.getStartBuilder().setTaskId("once").getRunBuilder();
+        commands.start(request.build());
+        bench.await("once", Phase.RUNNING);
+        assertThat(received(3).getLast().hasInputConsumed()).isTrue();
+    }
 
-@Test
-void aRunWhoseClientNeverAttachesFailsWithoutStarting() {
-var once = task("once").attached(RunAttachment.OUTPUT);
-bench.follow(nodeState(2).with(once));
-bench.awaitMessage("once", "to attach");
-bench.clock.pass(AgentLimits.RUN_CLIENT_TIMEOUT);
-// A changed assignment wakes the runner, whose timer does not follow the test's clock.
-bench.follow(nodeState(3).with(once.label("changed", "")));
-assertThat(bench.await("once", Phase.FAILED).error().orElseThrow()).contains("did not attach");
-assertThat(bench.engine.starts("once")).isZero();
-}
+    @Test
+    void aRunWhoseClientNeverAttachesFailsWithoutStarting() {
+        var once = task("once").attached(RunAttachment.OUTPUT);
+        bench.follow(nodeState(2).with(once));
+        bench.awaitMessage("once", "to attach");
+        bench.clock.pass(AgentLimits.RUN_CLIENT_TIMEOUT);
+        // A changed assignment wakes the runner, whose timer does not follow the test's clock.
+        bench.follow(nodeState(3).with(once.label("changed", "")));
+        assertThat(bench.await("once", Phase.FAILED).error().orElseThrow()).contains("did not attach");
+        assertThat(bench.engine.starts("once")).isZero();
+    }
 
     private void start(String task) {
         commands.start(ExecRequest.newBuilder()

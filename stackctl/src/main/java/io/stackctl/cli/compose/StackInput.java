@@ -309,6 +309,11 @@ public final class StackInput {
         }
     }
 
+    /** Sends credentials as if {@code --with-registry-auth} had been given. */
+    public void enableRegistryAuth() {
+        registryAuth = true;
+    }
+
     /** Builds as if {@code --build} had been given. */
     public void enableBuilds() {
         build = true;

@@ -61,21 +61,21 @@ public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
         var program = ContainerArguments.program(target, command);
         var streams = streamOptions.resolve(context.terminal(), StreamOptions.Form.EXEC);
         try (var client = context.connect()) {
-            var request = execRequest(
-                    RunningTask.find(client, LocalProject.service(context, client, target))
-                            .id()
-                            .value(),
+            String name = LocalProject.service(context, client, target);
+            var variables = LocalVariables.resolve(
+                    process.environment, name.equals(target) ? context.environment() : LocalProject.variables(context));
+            var request = new RemoteCommand.Request(
+                    RunningTask.find(client, name).id().value(),
                     program,
-                    streams);
+                    variables,
+                    process.user,
+                    process.directory,
+                    streams.size(),
+                    streams.input(),
+                    privileged);
             try (var remote = client.containers().exec(request)) {
                 return streams.relay(remote, 0).orElse(ExitCode.SUCCESS.number());
             }
         }
-    }
-
-    private RemoteCommand.Request execRequest(String task, List<String> program, ProcessStreams streams) {
-        var variables = LocalVariables.resolve(process.environment, context.environment());
-        return new RemoteCommand.Request(
-                task, program, variables, process.user, process.directory, streams.size(), streams.input(), privileged);
     }
 }

@@ -16,6 +16,7 @@ import io.stackctl.diagnostic.Suggestion;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.project.RunAttachment;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +94,9 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     @Option(names = "--with-registry-auth", description = "Send registry authentication details to swarm agents")
     private boolean registryAuth;
 
+    /** Whether the service was named as in the compose file. */
+    private boolean inProject;
+
     public RunCommand(CommandContext context) {
         this.context = context;
     }
@@ -106,14 +110,40 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            String serviceName =
-                    BARE_NAME.matcher(source).matches() ? LocalProject.service(context, client, source) : source;
-            var form = serviceName.equals(source) ? StreamOptions.Form.RUN : StreamOptions.Form.PROJECT_RUN;
+            boolean bare = BARE_NAME.matcher(source).matches();
+            String serviceName = bare ? LocalProject.service(context, client, source) : source;
             Optional<ServiceState> service = find(client, serviceName);
-            if (service.isEmpty()) {
+            Optional<RunTemplate> template =
+                    bare ? RunTemplate.find(context, client, source, service) : Optional.empty();
+            inProject = template.isPresent() || !serviceName.equals(source);
+            Optional<ProcessStreams> streams = detach
+                    ? Optional.empty()
+                    : Optional.of(streamOptions.resolve(
+                            context.terminal(), inProject ? StreamOptions.Form.PROJECT_RUN : StreamOptions.Form.RUN));
+            if (template.isPresent()) {
+                service = Optional.of(deploy(client, template.get()));
+            } else if (service.isPresent()) {
+                startDependencies(client, service.get());
+            } else {
                 rejectMistypedServiceName(client);
             }
-            return detach ? runDetached(client, service) : runAttached(client, service, form);
+            return streams.isPresent() ? runAttached(client, service, streams.get()) : runDetached(client, service);
+        }
+    }
+
+    private ServiceState deploy(ClusterClient client, RunTemplate template)
+            throws CommandException, ClusterException, InterruptedException {
+        template.deploy(!noDependencies, registryAuth);
+        return find(client, template.serviceName())
+                .orElseThrow(() -> CommandException.error("service " + template.serviceName() + " was removed"));
+    }
+
+    private void startDependencies(ClusterClient client, ServiceState service)
+            throws CommandException, ClusterException, InterruptedException {
+        if (!noDependencies
+                && ProjectLifecycle.applies(service.spec())
+                && service.stackName().isPresent()) {
+            new RunDependencies(context, client, service.stackName().get()).startFor(service.spec());
         }
     }
 
@@ -128,7 +158,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     private int runDetached(ClusterClient client, Optional<ServiceState> service)
             throws CommandException, ClusterException, InterruptedException {
         ServiceSpec spec = spec(service, streamOptions.requestsTerminal(), streamOptions.requestsInput());
-        create(client, service, spec);
+        client.createService(request(spec, service.isEmpty()));
         context.printLine(spec.name());
         InputSource input = InputSource.of(context.terminal());
         if ((input == InputSource.FILE || input == InputSource.PIPE) && input.hasPendingInput(context.terminal())) {
@@ -137,9 +167,9 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         return ExitCode.SUCCESS.number();
     }
 
-    private int runAttached(ClusterClient client, Optional<ServiceState> service, StreamOptions.Form form)
+    private int runAttached(ClusterClient client, Optional<ServiceState> service, ProcessStreams requested)
             throws CommandException, ClusterException, InterruptedException {
-        ProcessStreams streams = streamOptions.resolve(context.terminal(), form);
+        ProcessStreams streams = requested;
         List<Node> oldNodes = oldNodes(client, service);
         if (!oldNodes.isEmpty()) {
             if (streamOptions.requestsInput() || streamOptions.requestsTerminal() || LoggedRun.losesInput(streams)) {
@@ -155,8 +185,8 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         if (oldManager.isEmpty()) {
             spec = (streams.input() ? RunAttachment.INPUT_AND_OUTPUT : RunAttachment.OUTPUT).applyTo(spec);
         }
-        return new ForegroundRun(context, client, spec, create(client, service, spec), streams, remove)
-                .follow(oldManager);
+        String id = client.createService(request(spec, service.isEmpty())).id();
+        return new ForegroundRun(context, client, spec, id, streams, remove).follow(oldManager);
     }
 
     /** The nodes that may have to relay or run the task, but cannot attach to it. */
@@ -173,7 +203,8 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     private ServiceSpec spec(Optional<ServiceState> service, boolean tty, boolean openStdin) throws CommandException {
         var overrides = new OneOffTask.Overrides(
                 ContainerArguments.withoutSeparator(command),
-                LocalVariables.resolve(process.environment, context.environment()),
+                LocalVariables.resolve(
+                        process.environment, inProject ? LocalProject.variables(context) : context.environment()),
                 process.user,
                 process.directory,
                 tty,
@@ -182,15 +213,6 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 ? OneOffTask.fromService(
                         service.get().spec(), name(service.get().name()), overrides)
                 : OneOffTask.fromImage(image(), name("run"), overrides);
-    }
-
-    /** Creates the one-off service once its dependencies are up, and returns its ID. */
-    private String create(ClusterClient client, Optional<ServiceState> service, ServiceSpec spec)
-            throws CommandException, ClusterException, InterruptedException {
-        if (service.isPresent() && !noDependencies) {
-            RunDependencies.start(context, client, service.get());
-        }
-        return client.createService(request(spec, service.isEmpty())).id();
     }
 
     /** Treats a bare name that resembles a service's name as a typo, rather than run an unrelated public image. */

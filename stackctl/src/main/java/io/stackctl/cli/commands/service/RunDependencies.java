@@ -12,19 +12,16 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.ServiceOperations;
-import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
-import io.stackctl.spec.project.ProjectLifecycle;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Starts the direct and indirect dependencies of a project's service, and waits for their conditions. The managers order the starts. */
+/** Starts the stopped or ended dependencies of a project's services in order, each once, and waits for their conditions. */
 final class RunDependencies {
     private static final String REMEDY = "; to run the command anyway, pass --no-deps";
 
@@ -39,88 +36,83 @@ final class RunDependencies {
         }
     }
 
-    private RunDependencies() {}
+    private final CommandContext context;
+    private final ClusterClient client;
+    private final String stack;
+    private final Set<String> visited = new HashSet<>();
 
-    static void start(CommandContext context, ClusterClient client, ServiceState service)
-            throws CommandException, ClusterException, InterruptedException {
-        if (!ProjectLifecycle.applies(service.spec())
-                || service.spec().dependencies().isEmpty()
-                || service.stackName().isEmpty()) {
-            return;
-        }
-        List<String> idle = fetch(client, service).stream()
-                .map(Dependency::state)
-                .filter(RunDependencies::isIdle)
-                .map(ServiceState::name)
-                .distinct()
-                .toList();
-        if (!idle.isEmpty()) {
-            for (var started : client.operations()
-                    .operate(ServiceOperations.Operation.START, idle)
-                    .services()) {
-                if (started.changed()) {
-                    context.printNotice("Starting service " + started.name());
-                }
-            }
-        }
-        await(context, client, service);
+    /** The services whose dependencies are being started. A dependency on one of them is a cycle, and is ignored. */
+    private final Set<String> path = new HashSet<>();
+
+    RunDependencies(CommandContext context, ClusterClient client, String stack) {
+        this.context = context;
+        this.client = client;
+        this.stack = stack;
     }
 
-    private static void await(CommandContext context, ClusterClient client, ServiceState service)
+    /** Ignores dependencies that are not deployed or never have a task to wait for. */
+    void startFor(ServiceSpec service) throws CommandException, ClusterException, InterruptedException {
+        if (service.dependencies().isEmpty()) {
+            return;
+        }
+        path.add(service.name());
+        for (var declared : service.dependencies().get().on().entrySet()) {
+            String name = stack + "_" + declared.getKey();
+            Optional<ServiceState> dependency = fetch(name);
+            if (dependency.isEmpty() || path.contains(name)) {
+                continue;
+            }
+            if (visited.add(name)) {
+                startFor(dependency.get().spec());
+                startIfIdle(dependency.get());
+            }
+            await(name, declared.getValue());
+        }
+        path.remove(service.name());
+    }
+
+    private Optional<ServiceState> fetch(String name) throws ClusterException, InterruptedException {
+        return client.tasks(Optional.of(stack), List.of()).services().stream()
+                .filter(state -> state.name().equals(name) && !state.service().removing())
+                .filter(state -> state.spec().schedule().isEmpty() && !RunTemplate.hasNoReplicas(state.spec()))
+                .findFirst();
+    }
+
+    private void startIfIdle(ServiceState state) throws ClusterException, InterruptedException {
+        if (!isIdle(state)) {
+            return;
+        }
+        context.printNotice("Starting service " + state.name());
+        boolean retry = hasFailedRollout(state) && !state.service().stopped();
+        client.operations()
+                .operate(
+                        retry ? ServiceOperations.Operation.RESUME : ServiceOperations.Operation.START,
+                        List.of(state.name()));
+    }
+
+    private void await(String name, Condition condition)
             throws CommandException, ClusterException, InterruptedException {
         long deadline = System.nanoTime() + Limits.WAIT_TIMEOUT.toNanos();
-        var announced = new HashSet<String>();
-        while (true) {
-            List<Dependency> unmet = fetch(client, service).stream()
-                    .filter(dependency -> !isMet(dependency))
-                    .toList();
-            if (unmet.isEmpty()) {
+        for (boolean first = true; ; first = false) {
+            ServiceState state = fetch(name)
+                    .orElseThrow(() -> CommandException.error("dependency " + name + " was removed" + REMEDY));
+            var dependency = new Dependency(state, condition);
+            if (isMet(dependency)) {
                 return;
             }
-            for (Dependency dependency : unmet.reversed()) {
-                requireNotFailed(dependency.state());
-                if (announced.add(dependency.describe())) {
-                    context.printNotice("Waiting for " + dependency.describe());
-                }
+            requireNotFailed(state);
+            if (first) {
+                context.printNotice("Waiting for " + dependency.describe());
             }
             if (System.nanoTime() - deadline > 0) {
-                throw CommandException.error(
-                        "timed out waiting for " + unmet.getLast().describe() + REMEDY);
+                throw CommandException.error("timed out waiting for " + dependency.describe() + REMEDY);
             }
             Thread.sleep(Limits.TASK_POLL_INTERVAL);
         }
     }
 
-    /** Returns the deployed dependencies, nearest first. */
-    private static List<Dependency> fetch(ClusterClient client, ServiceState service)
-            throws ClusterException, InterruptedException {
-        var byName = new HashMap<String, ServiceState>();
-        for (ServiceState other : client.tasks(service.stackName(), List.of()).services()) {
-            if (!other.service().removing() && !other.name().equals(service.name())) {
-                byName.put(other.shortName(), other);
-            }
-        }
-        var found = new ArrayList<Dependency>();
-        var visited = new HashSet<String>();
-        var queue = new ArrayDeque<>(List.of(service));
-        while (!queue.isEmpty()) {
-            queue.remove()
-                    .spec()
-                    .dependencies()
-                    .ifPresent(declared -> declared.on().forEach((name, condition) -> {
-                        ServiceState other = byName.get(name);
-                        if (other == null
-                                || other.spec().schedule().isPresent()
-                                || other.spec().mode().equals(new Mode.Replicated(0))) {
-                            return;
-                        }
-                        found.add(new Dependency(other, condition));
-                        if (visited.add(name)) {
-                            queue.add(other);
-                        }
-                    }));
-        }
-        return found;
+    private static boolean hasFailedRollout(ServiceState state) {
+        return state.service().progress() instanceof Progress.Paused paused && !paused.userRequested();
     }
 
     private static boolean isIdle(ServiceState state) {
@@ -173,8 +165,7 @@ final class RunDependencies {
             return;
         }
         Optional<Task> newest = OneOffTask.current(state.tasks());
-        boolean rolloutFailed = state.service().progress() instanceof Progress.Paused paused && !paused.userRequested();
-        if (rolloutFailed
+        if (hasFailedRollout(state)
                 || isIdle(state)
                 || newest.filter(task -> task.status().unhealthy()).isPresent()) {
             String cause = newest.flatMap(task -> task.status().error()).orElse("it has no running task");
