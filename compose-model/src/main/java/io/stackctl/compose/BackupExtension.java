@@ -6,10 +6,13 @@ import io.stackctl.compose.model.Volume;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.backup.BackupPolicy;
 import io.stackctl.yaml.Span;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -31,7 +34,47 @@ public final class BackupExtension {
      * or {@code volumes}.
      */
     public static Optional<String> label(ComposeFile file, String section, String name) {
-        var owner = definitionOf(file, section, name);
+        return label(definitionOf(file, section, name));
+    }
+
+    /**
+     * Returns the backup labels of each service's mounts. A bind mount without {@code x-backup} gets that of another bind
+     * mount of the same path, as all mounts of a volume share its policy.
+     */
+    public static Map<String, Map<String, String>> mountLabels(ComposeFile file) {
+        Map<String, String> byHostPath = new TreeMap<>();
+        for (String service : file.services().keySet()) {
+            for (ValueReader mount : mountsOf(file, service)) {
+                if (hasType(mount, "bind")) {
+                    label(mount)
+                            .ifPresent(label ->
+                                    byHostPath.putIfAbsent(mount.text("source").orElse(""), label));
+                }
+            }
+        }
+        Map<String, Map<String, String>> byService = new TreeMap<>();
+        for (String service : file.services().keySet()) {
+            Map<String, String> labels = new TreeMap<>();
+            for (ValueReader mount : mountsOf(file, service)) {
+                String key = BackupPolicy.MOUNT_LABEL + mount.text("target").orElse("");
+                label(mount)
+                        .or(() -> mount.text("source").map(byHostPath::get))
+                        .ifPresent(label -> labels.put(key, label));
+            }
+            byService.put(service, labels);
+        }
+        return byService;
+    }
+
+    private static List<ValueReader> mountsOf(ComposeFile file, String service) {
+        return definitionOf(file, "services", service).mappings("volumes");
+    }
+
+    private static boolean hasType(ValueReader mount, String type) {
+        return mount.text("type").equals(Optional.of(type));
+    }
+
+    private static Optional<String> label(ValueReader owner) {
         if (!owner.has(KEY)) {
             return Optional.empty();
         }
@@ -74,6 +117,9 @@ public final class BackupExtension {
         for (var service : file.services().values()) {
             service.mounts().forEach(mount -> mount.source().ifPresent(source -> mounted.add(source.value())));
             extension.checkDump(service, definitionOf(file, "services", service.name()));
+            mountsOf(file, service.name()).stream()
+                    .filter(mount -> mount.has(KEY))
+                    .forEach(extension::checkMount);
         }
         file.volumes()
                 .forEach((key, volume) ->
@@ -104,7 +150,37 @@ public final class BackupExtension {
         }
     }
 
-    private void checkVolume(Volume volume, ValueReader owner, boolean mounted) {
+    private void checkMount(ValueReader mount) {
+        rejectTrue(mount);
+        Span span = mount.keySpan(KEY);
+        String source = mount.text("source").orElse("");
+        if (mount.mappingAt(KEY).isEmpty()) {
+            return;
+        }
+        checkValues(mount);
+        if (!hasType(mount, "bind")) {
+            report(
+                    span,
+                    Code.CONFLICTING_KEYS,
+                    "only a bind mount can have a backup schedule",
+                    "put `x-backup` on a volume under the top-level `volumes`");
+        } else if (source.contains("{{")
+                || AnonymousVolumes.normalizePath(source).equals("/")) {
+            report(
+                    span,
+                    Code.CONFLICTING_KEYS,
+                    "`" + source + "` cannot be backed up",
+                    "bind the directory that has the data, without placeholders");
+        } else if (mount.flag("read_only")) {
+            report(
+                    span,
+                    Code.IGNORED_KEY,
+                    "`x-backup` has no effect on a host directory that services only read",
+                    "put it on a writable mount");
+        }
+    }
+
+    private void rejectTrue(ValueReader owner) {
         if (owner.flag(KEY)) {
             report(
                     owner.valueSpan(KEY),
@@ -112,6 +188,10 @@ public final class BackupExtension {
                     "`x-backup` must be a mapping or `false`",
                     "for example, `{schedule: \"@daily\"}`");
         }
+    }
+
+    private void checkVolume(Volume volume, ValueReader owner, boolean mounted) {
+        rejectTrue(owner);
         if (owner.mappingAt(KEY).isEmpty()) {
             return;
         }

@@ -12,38 +12,35 @@ import java.util.Optional;
 /** Normalizes a service volume to long syntax and makes host paths absolute. */
 final class MountNormalizer {
     private static final String CREATE_HOST_PATH = "create_host_path";
-    private static final ValueNormalizer LONG_SYNTAX = Normalizers.mapping(Map.of(
-            "type",
-            Normalizers::text,
-            "source",
-            Normalizers::text,
-            "target",
-            Normalizers::text,
-            "read_only",
-            Normalizers::flag,
-            "consistency",
-            Normalizers::text,
-            "bind",
-            Normalizers.mapping(Map.of(
-                    "propagation",
-                    Normalizers::text,
-                    CREATE_HOST_PATH,
-                    Normalizers.stackctlOnly(MountNormalizer::createHostPath))),
-            "x-bind",
-            Normalizers::text,
-            "x-owner",
-            MountNormalizer::owner,
-            "volume",
-            Normalizers.mapping(Map.of(
-                    "nocopy",
-                    Normalizers::flag,
-                    "subpath",
-                    Normalizers::text,
-                    "labels",
-                    Normalizers.stackctlOnly(Normalizers::pairs))),
-            "tmpfs",
-            Normalizers.mapping(
-                    Map.of("size", Normalizers::bytes, "mode", Normalizers.stackctlOnly(ServiceNormalizer::mode)))));
+    private static final ValueNormalizer LONG_SYNTAX = Normalizers.mapping(Map.ofEntries(
+            Map.entry("type", Normalizers::text),
+            Map.entry("source", Normalizers::text),
+            Map.entry("target", Normalizers::text),
+            Map.entry("read_only", Normalizers::flag),
+            Map.entry("consistency", Normalizers::text),
+            Map.entry(
+                    "bind",
+                    Normalizers.mapping(Map.of(
+                            "propagation",
+                            Normalizers::text,
+                            CREATE_HOST_PATH,
+                            Normalizers.stackctlOnly(MountNormalizer::createHostPath)))),
+            Map.entry(BackupExtension.KEY, Normalizers.stackctlOnly((value, _) -> Optional.of(value))),
+            Map.entry("x-bind", Normalizers::text),
+            Map.entry("x-owner", MountNormalizer::owner),
+            Map.entry(
+                    "volume",
+                    Normalizers.mapping(Map.of(
+                            "nocopy",
+                            Normalizers::flag,
+                            "subpath",
+                            Normalizers::text,
+                            "labels",
+                            Normalizers.stackctlOnly(Normalizers::pairs)))),
+            Map.entry(
+                    "tmpfs",
+                    Normalizers.mapping(Map.of(
+                            "size", Normalizers::bytes, "mode", Normalizers.stackctlOnly(ServiceNormalizer::mode))))));
 
     private MountNormalizer() {}
 

@@ -10,6 +10,7 @@ import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Service;
+import io.stackctl.convert.hostpath.HostDirectories;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Defaults;
@@ -28,6 +29,7 @@ import io.stackctl.spec.SubmittedForm;
 import io.stackctl.spec.backup.BackupPolicy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +41,7 @@ final class ServiceConverter {
     private final NetworkConverter networks;
     private final ContainerConverter containers;
     private final Reading reading;
+    private final Map<String, Map<String, String>> mountLabels;
 
     ServiceConverter(
             StackScope scope,
@@ -49,13 +52,14 @@ final class ServiceConverter {
         this.reading = reading;
         this.scope = scope;
         this.file = file;
+        this.mountLabels = BackupExtension.mountLabels(file);
         this.networks = networks;
         this.containers = new ContainerConverter(scope, file, reading, diagnostics);
     }
 
     ServiceSpec convert(Service service) {
         Deploy deploy = service.deploy();
-        return new ServiceSpec(
+        var spec = new ServiceSpec(
                 scope.name(service.name()),
                 labels(service),
                 containers.convert(service),
@@ -76,6 +80,8 @@ final class ServiceConverter {
                         ? Optional.empty()
                         : service.schedule().flatMap(ServiceConverter::schedule),
                 SubmittedForm.NONE);
+        // The CLI decides later which of a project's bind mounts stay host directories.
+        return reading == Reading.STACKCTL ? HostDirectories.declare(spec) : spec;
     }
 
     /**
@@ -109,6 +115,7 @@ final class ServiceConverter {
     }
 
     private void addBackups(Service service, SortedMap<String, String> labels) {
+        labels.putAll(mountLabels.getOrDefault(service.name(), Map.of()));
         BackupExtension.label(file, "services", service.name())
                 .ifPresent(policy -> labels.put(BackupPolicy.DUMP_LABEL, policy));
         service.mounts().stream()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.convert.StackConverter;
 import io.stackctl.convert.StackExport;
+import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.backup.BackupPolicy;
@@ -79,6 +80,42 @@ class BackupExtensionTest {
 
         assertThat(exported).doesNotContain(BackupPolicy.VOLUME_LABEL);
         assertThat(services(Reading.STACKCTL, exported)).isEqualTo(services);
+    }
+
+    @Test
+    void aBindsPolicyMakesItADataDirectoryOfEveryServiceThatBindsIt() {
+        var file = """
+            services:
+              db:
+                image: app
+                volumes:
+                  - {type: bind, source: /srv/db, target: /db, x-backup: {schedule: "@daily", keep: {last: 1}}}
+                  - {type: bind, source: /srv/tmp, target: /tmp, x-backup: false}
+              reader: {image: app, volumes: ["/srv/db:/in:ro"]}
+            """;
+        var services = services(Reading.STACKCTL, file);
+
+        assertThat(services.getFirst().labels())
+                .containsEntry(BackupPolicy.MOUNT_LABEL + "/db", "schedule=@daily; keep-last=1")
+                .containsEntry(BackupPolicy.MOUNT_LABEL + "/tmp", "off");
+        assertThat(services)
+                .flatMap(DataDirectory::of)
+                .containsExactly(
+                        new DataDirectory("demo_path.srv.db", "/srv/db", false),
+                        new DataDirectory("demo_path.srv.db", "/srv/db", true));
+        assertThat(services(Reading.PROJECT, file).getFirst().labels()).containsKey(BackupPolicy.MOUNT_LABEL + "/db");
+        Map.of(
+                        file.replace("@daily", "often"),
+                        "invalid `schedule`",
+                        file.replace("false", "true"),
+                        "a mapping or `false`",
+                        file.replace("/srv/db,", "/,"),
+                        "cannot be backed up",
+                        file.replace("bind, source: /srv/db", "volume"),
+                        "only a bind mount")
+                .forEach((invalid, message) -> assertThat(
+                                load(Reading.STACKCTL, invalid).diagnostics().all())
+                        .anyMatch(found -> found.message().contains(message)));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.backup.BackupPolicy;
 import java.time.Duration;
@@ -33,19 +34,29 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
     /** Runs at 04:20, because most backups begin on the hour. */
     private static final BackupPolicy PRUNE_POLICY = BackupPolicy.parse("schedule=20 4 * * *");
 
+    private static final BackupPolicy CHECK_POLICY = BackupPolicy.parse("schedule=20 5 * * *");
+
     public static List<BackupJob> all(ClusterState state) {
+        return all(state, new BackupSources(state));
+    }
+
+    public static List<BackupJob> all(ClusterState state, BackupSources sources) {
         var writable = state.backupRepositories()
                 .values()
                 .filter(repository -> repository.mode() != BackupRepository.Mode.READ_ONLY)
                 .toList();
         var jobs = new ArrayList<BackupJob>();
-        for (var source : new BackupSources(state).all()) {
+        for (var source : sources.all()) {
             jobs.addAll(ofSource(source, writable));
         }
         for (var repository : writable) {
             jobs.add(onLeader(Kind.CLUSTER, repository, CLUSTER_POLICY));
             if (repository.mode() == BackupRepository.Mode.READ_WRITE) {
                 jobs.add(onLeader(Kind.PRUNE, repository, PRUNE_POLICY));
+            }
+            if (RepositoryDamage.canBeStored(state)
+                    && RepositoryDamage.of(state, repository.name()).isEmpty()) {
+                jobs.add(onLeader(Kind.CHECK, repository, CHECK_POLICY));
             }
         }
         return jobs;
@@ -78,7 +89,13 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
     private static BackupJob onLeader(Kind kind, BackupRepository repository, BackupPolicy policy) {
         return new BackupJob(
                 new BackupSource(
-                        List.of(Subject.of(kind)), Optional.empty(), List.of(), List.of(), "", Optional.empty()),
+                        List.of(Subject.of(kind)),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        "",
+                        Optional.empty(),
+                        Immutable.emptyMap()),
                 repository.name(),
                 List.of(policy));
     }

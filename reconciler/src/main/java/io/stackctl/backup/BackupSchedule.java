@@ -33,6 +33,7 @@ public final class BackupSchedule {
     /** A deploy triggers a backup of the cluster state, but no sooner than this after the previous backup. */
     private static final Duration MIN_DEPLOY_BACKUP_INTERVAL = Duration.ofMinutes(5);
 
+    private static final Duration DEPLOY_GRACE = Duration.ofMinutes(10);
     private static final int MAX_ERROR_LENGTH = 500;
     private static final int MAX_CHANGES_PER_TRANSACTION = 500;
 
@@ -69,11 +70,27 @@ public final class BackupSchedule {
                 .map(service -> OwningStack.of(state, service))
                 .toList();
         for (BackupStatus status : state.backupStatuses()) {
-            if (!keys.contains(status.key()) && !incompleteStacks.contains(status.stack())) {
+            boolean kept = keys.contains(status.key())
+                    || incompleteStacks.contains(status.stack())
+                    || RepositoryDamage.isDamage(status)
+                    || awaitsDeploy(status, jobs, now);
+            if (!kept) {
                 changes.add(new Change.RemoveBackupStatus(status.key()));
             }
         }
         return changes.stream().limit(MAX_CHANGES_PER_TRANSACTION).toList();
+    }
+
+    /** {@code deploy --backup} saves volumes that have no job until the deploy is stored. */
+    private static boolean awaitsDeploy(BackupStatus status, List<BackupJob> jobs, Instant now) {
+        Subject subject = status.subject();
+        boolean recent = status.lastSuccess()
+                .filter(at -> at.plus(DEPLOY_GRACE).isAfter(now))
+                .isPresent();
+        return subject.kind() == Kind.VOLUME
+                && recent
+                && status.problem(now).isEmpty()
+                && jobs.stream().noneMatch(job -> job.source().names().contains(subject.name()));
     }
 
     private static BackupStatus status(ClusterState state, BackupJob job, Subject subject, Instant now) {
@@ -126,6 +143,9 @@ public final class BackupSchedule {
     }
 
     private static Optional<Instant> nextAttempt(ClusterState state, BackupJob job, BackupStatus status) {
+        if (RepositoryDamage.isDamage(status)) {
+            return Optional.empty();
+        }
         if (status.failure().isPresent()) {
             var failure = status.failure().get();
             var retry = failure.at()
@@ -145,6 +165,10 @@ public final class BackupSchedule {
     /** Records the result of an attempt. {@code error} is empty if it succeeded. */
     public static List<Change> recordResult(
             ClusterState state, BackupJob job, Instant startedAt, Instant now, Optional<String> error) {
+        if (job.source().kind() == Kind.CHECK
+                && RepositoryDamage.of(state, job.repository()).isPresent()) {
+            return List.of();
+        }
         return job.source().subjects().stream()
                 .map(subject -> status(state, job, subject, now))
                 .filter(status -> error.isEmpty() || status.due().isPresent())

@@ -137,6 +137,14 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
                 || subjects.stream().anyMatch(subject -> subject.name().equals(target));
     }
 
+    /** The path of a volume that was a host directory. Tags can be forged, so never restore to this path. */
+    public Optional<String> hostPath(String volume) {
+        return values(tags, "host-path")
+                .filter(value -> value.startsWith(volume + ":"))
+                .map(value -> value.substring(volume.length() + 1))
+                .findFirst();
+    }
+
     public boolean manual() {
         return tags.contains(MANUAL);
     }
@@ -159,7 +167,7 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
         return switch (subject.kind()) {
             case VOLUME -> subject.name();
             case DUMP -> subject.name() + ".dump";
-            case CLUSTER, PRUNE -> "cluster-state.backup";
+            case CLUSTER, PRUNE, CHECK -> "cluster-state.backup";
         };
     }
 

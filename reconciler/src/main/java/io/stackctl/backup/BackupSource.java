@@ -12,6 +12,7 @@ import io.stackctl.volume.VolumeReasons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * What goes into one snapshot: a dump, the cluster state, or the volumes that the same tasks write on one node.
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param labels the backup labels that apply to the source
  * @param container the container in which a dump's command runs; empty for other sources
  * @param unavailable why the data cannot be read now
+ * @param hostPaths the path of each subject that is a host directory, by name
  */
 public record BackupSource(
         List<Subject> subjects,
@@ -28,7 +30,8 @@ public record BackupSource(
         List<ServiceSpec> services,
         List<PolicyLabel> labels,
         String container,
-        Optional<String> unavailable) {
+        Optional<String> unavailable,
+        SortedMap<String, String> hostPaths) {
     public List<BackupPolicy> policies() {
         return PolicyLabel.policies(labels);
     }
@@ -89,6 +92,7 @@ public record BackupSource(
         var tags = new ArrayList<>(List.of(BackupSnapshot.MARKER, BackupSnapshot.tag("backup", backup)));
         state.settings().id().ifPresent(id -> tags.add(BackupSnapshot.tag("cluster", id)));
         subjects.forEach(subject -> tags.add(BackupSnapshot.tag("subject", subject.key())));
+        hostPaths.forEach((name, path) -> tags.add(BackupSnapshot.tag("host-path", name + ":" + path)));
         stacks().forEach(stack -> tags.add(BackupSnapshot.tag("stack", stack)));
         services.forEach(service -> tags.add(BackupSnapshot.tag("service", service.name())));
         node.ifPresent(id -> {

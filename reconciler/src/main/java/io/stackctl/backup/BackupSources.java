@@ -1,51 +1,105 @@
 package io.stackctl.backup;
 
+import io.stackctl.backup.DataInventory.Origin;
+import io.stackctl.backup.DataInventory.Use;
+import io.stackctl.backup.DataMount.Storage;
 import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.LocalVolume.Claim;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Namespace;
-import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.backup.BackupSettings;
 import io.stackctl.spec.backup.PolicyLabel;
 import io.stackctl.storage.SharedStorage;
-import io.stackctl.volume.VolumeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the volumes and dumps of a cluster that can be backed up. */
+/** Finds the volumes, host directories and dumps of a cluster that can be backed up. */
 public final class BackupSources {
-    /** A service's mount of a volume. {@code owns} is false if the service's stack declares the volume external. */
-    private record Mount(Service service, ServiceSpec spec, boolean writes, boolean owns, Optional<PolicyLabel> label) {
-        boolean isGlobal() {
-            return spec.mode().onEachNode();
+    /** A daemon backs up host directories if it supports at least this log format. */
+    public static final int HOST_DIRECTORY_FORMAT = 9;
+
+    private final ClusterState state;
+    private final UpcomingRelease upcoming;
+    private final SharedStorage sharedStorage;
+    private final DataInventory inventory;
+
+    /** The uses of each local volume, and of each host directory with a policy. */
+    private final Map<String, List<Use>> usesByVolume = new TreeMap<>();
+
+    public BackupSources(ClusterState state) {
+        this(state, UpcomingRelease.NONE);
+    }
+
+    public BackupSources(ClusterState state, UpcomingRelease upcoming) {
+        this.state = state;
+        this.upcoming = upcoming;
+        this.sharedStorage = new SharedStorage(state);
+        this.inventory = new DataInventory(state, upcoming.services());
+        inventory.names().forEach(this::add);
+        usesByVolume.keySet().removeIf(this::isOnlySharedStorage);
+    }
+
+    private void add(String name) {
+        List<Use> all = inventory.uses(name);
+        List<Use> volumes = all.stream()
+                .filter(use -> use.mount().storage() == Storage.VOLUME)
+                .toList();
+        List<Use> binds = all.stream().filter(use -> use.mount().isBind()).toList();
+        if (!volumes.isEmpty()) {
+            usesByVolume.put(name, volumes);
+        } else if (wantsBackups(deciding(binds))) {
+            usesByVolume.put(name, binds);
         }
     }
 
-    private final ClusterState state;
-    private final SharedStorage sharedStorage;
-    private final Map<String, List<Mount>> mountsByVolume = new TreeMap<>();
-    private final List<BackupSource> dumps = new ArrayList<>();
+    /** The next release can turn backups on before it starts, but not off. */
+    private static List<DataMount> deciding(List<Use> uses) {
+        List<DataMount> present = DataInventory.deciding(uses);
+        List<DataMount> next = uses.stream()
+                .filter(use ->
+                        use.origin() == Origin.NEXT_RELEASE && use.mount().owns())
+                .map(Use::mount)
+                .toList();
+        return !wantsBackups(present) && wantsBackups(next) ? next : present;
+    }
 
-    public BackupSources(ClusterState state) {
-        this.state = state;
-        this.sharedStorage = new SharedStorage(state);
-        state.services().forEach(this::addService);
-        mountsByVolume.keySet().removeIf(this::isOnlySharedStorage);
+    private static boolean wantsBackups(List<DataMount> mounts) {
+        return mounts.stream().anyMatch(mount -> !mount.isBind() || mount.requestsHostBackup())
+                && !DataInventory.isExcluded(mounts);
+    }
+
+    DataInventory inventory() {
+        return inventory;
+    }
+
+    /** The host directory that is backed up under this volume name, and that a restore may replace. */
+    public Optional<String> hostPath(String name) {
+        return deciding(usesOf(name)).stream()
+                .filter(DataMount::requestsHostBackup)
+                .map(DataMount::hostPath)
+                .findFirst();
+    }
+
+    /** Such a copy is left out, so that it does not fail the backup of the service's volumes. */
+    boolean needsNewerDaemon(VolumeCopy copy) {
+        Optional<Node> node = state.nodes().get(copy.node());
+        return node.isPresent()
+                && node.get().description().maxLogFormat() < HOST_DIRECTORY_FORMAT
+                && hostPath(copy.name()).isPresent();
     }
 
     private boolean isOnlySharedStorage(String name) {
@@ -58,81 +112,80 @@ public final class BackupSources {
         return state.services().values().filter(service -> !state.specs().contains(service.spec()));
     }
 
-    private void addService(Service service) {
-        if (!state.specs().contains(service.spec())) {
-            return;
-        }
-        ServiceSpec spec = state.spec(service);
-        if (service.removing() || RunOnce.source(spec).isPresent()) {
-            return;
-        }
-        BackupSettings settings = BackupSettings.of(spec);
-        if (settings.dump().isPresent()) {
-            DumpSources.of(state, service, settings.dump().get()).ifPresent(dumps::add);
-        }
-        for (MountSpec declared : AnonymousVolumes.mounts(spec)) {
-            if (declared instanceof MountSpec.Volume volume && volume.onNodeDisk() && !volume.disposable()) {
-                boolean owns = volume.labels().containsKey(Namespace.LABEL);
-                var mount = new Mount(service, spec, !volume.readOnly(), owns, settings.labelOf(volume));
-                for (String name : VolumeNames.of(spec, volume)) {
-                    mountsByVolume.computeIfAbsent(name, _ -> new ArrayList<>()).add(mount);
-                }
-            }
-        }
-    }
-
     public List<BackupSource> all() {
-        return Stream.concat(volumes().stream(), dumps.stream()).toList();
+        List<BackupSource> sources = new ArrayList<>(volumes());
+        for (Service service : state.services()) {
+            DataInventory.currentSpec(state, service)
+                    .flatMap(spec -> BackupSettings.of(spec).dump())
+                    .flatMap(label -> DumpSources.of(state, service, label))
+                    .ifPresent(sources::add);
+        }
+        return sources;
     }
 
     /** Copies that the same replica writes form one source, so that they are saved at the same instant. */
     List<BackupSource> volumes() {
-        List<VolumeCopy> included =
-                copies().stream().filter(copy -> includes(copy.name())).toList();
+        List<VolumeCopy> included = copies().stream()
+                .filter(copy -> includes(copy.name()) && !needsNewerDaemon(copy))
+                .toList();
         List<List<VolumeCopy>> groups = Groups.of(included, this::writerKeys);
         return groups.stream().map(this::volumeSource).toList();
     }
 
-    /** Whether a service mounts the volume, and it is not excluded. A policy of one service overrides another's exclusion. */
+    /** Whether a service mounts the volume, and it is not excluded. */
     boolean includes(String name) {
-        List<PolicyLabel> labels = labelsOf(name);
-        boolean excluded = !labels.isEmpty() && labels.stream().allMatch(PolicyLabel.Off.class::isInstance);
-        return mountsByVolume.containsKey(name) && !excluded;
+        return wantsBackups(deciding(usesOf(name)));
     }
 
     /** Returns all volume copies that hold service data, including those that are excluded from backups. */
     List<VolumeCopy> copies() {
         List<VolumeCopy> copies = new ArrayList<>();
-        for (String name : mountsByVolume.keySet()) {
+        for (String name : usesByVolume.keySet()) {
             nodesWithCopy(name).forEach(node -> copies.add(new VolumeCopy(name, node)));
         }
         return copies;
     }
 
-    private SortedSet<NodeId> nodesWithCopy(String name) {
+    SortedSet<NodeId> nodesWithCopy(String name) {
         LocalVolume recorded = VolumeCopy.volume(state, name);
         SortedSet<NodeId> nodes = new TreeSet<>(recorded.nodes());
-        if (mountsOf(name).stream().allMatch(Mount::isGlobal)) {
+        if (usesOf(name).stream().allMatch(use -> use.mount().isGlobal())) {
             // No global task waits for a removed node, so nothing would ever release the copy there.
             nodes.removeIf(node -> !state.nodes().contains(node));
         }
-        for (Mount mount : mountsOf(name)) {
-            // No location is recorded for a global service, or for a volume that tasks only read.
-            if (mount.isGlobal() || recorded.copies().isEmpty()) {
-                nodes.addAll(unrecordedNodes(mount.service(), recorded));
+        for (NodeId node : observedNodes(recorded)) {
+            if (state.nodes().contains(node) && !recorded.copies().containsKey(node)) {
+                nodes.add(node);
             }
         }
         nodes.removeIf(node -> !sharedStorage.isLocalOn(recorded, node));
         return nodes;
     }
 
-    private List<NodeId> unrecordedNodes(Service service, LocalVolume volume) {
-        // A stopped service has no tasks.
-        List<NodeId> nodes =
-                service.stopped() ? nodesInBackupStatuses(volume.name()) : nodesOfTasks(service, volume.name());
-        return nodes.stream()
-                .filter(node -> state.nodes().contains(node) && !volume.copies().containsKey(node))
-                .toList();
+    /** No location is recorded for a global service, or for a volume that tasks only read. */
+    private List<NodeId> observedNodes(LocalVolume volume) {
+        String name = volume.name();
+        List<NodeId> nodes = new ArrayList<>();
+        for (Use use : usesOf(name)) {
+            if (use.origin() == Origin.NEXT_RELEASE && use.mount().isBind()) {
+                // The release adds x-backup to a directory that tasks may already write.
+                inventory
+                        .writers(DataMount.undeclaredName(
+                                use.mount().spec(), use.mount().hostPath()))
+                        .forEach(writer -> nodes.add(writer.node()));
+            }
+            if (use.service().isPresent()
+                    && (use.mount().isGlobal() || volume.copies().isEmpty())) {
+                Service service = use.service().get();
+                // A stopped service has no tasks.
+                nodes.addAll(service.stopped() ? nodesInBackupStatuses(name) : nodesOfTasks(service, name));
+            }
+        }
+        inventory.writers(name).stream()
+                .filter(writer -> writer.mount().isLocal())
+                .forEach(writer -> nodes.add(writer.node()));
+        upcoming.unrecorded().stream().filter(copy -> copy.name().equals(name)).forEach(copy -> nodes.add(copy.node()));
+        return nodes;
     }
 
     private List<NodeId> nodesInBackupStatuses(String name) {
@@ -158,53 +211,48 @@ public final class BackupSources {
     }
 
     private boolean hasMounted(Task task, String name) {
-        if (task.status().container().isEmpty() && task.status().runningSince().isEmpty()) {
-            return false;
-        }
         Optional<ServiceSpec> spec = state.specs().get(task.spec());
-        return spec.isPresent()
-                && VolumeNames.nonDisposable(spec.get(), task.slot()).contains(name);
+        return DataInventory.hasStarted(task)
+                && spec.isPresent()
+                && DataMount.of(spec.get(), task).stream()
+                        .anyMatch(mount -> mount.isLocal() && mount.name().equals(name));
     }
 
     /** Identifies the replicas that write the copy. A service without a claim on it counts as its first replica. */
     private Stream<String> writerKeys(VolumeCopy copy) {
         List<Claim> claims = VolumeCopy.volume(state, copy.name()).claimsOn(copy.node());
-        List<Claim> writers = new ArrayList<>();
-        for (Mount mount : mountsOf(copy.name())) {
-            if (mount.writes()) {
-                String service = mount.spec().name();
-                List<Claim> replicas = claims.stream()
-                        .filter(claim -> claim.service().equals(service))
-                        .toList();
-                writers.addAll(replicas.isEmpty() ? List.of(new Claim(service, 1)) : replicas);
+        List<String> keys = new ArrayList<>();
+        for (Use use : usesOf(copy.name())) {
+            if (!use.mount().writes()) {
+                continue;
+            }
+            String service = use.mount().spec().name();
+            List<Claim> replicas = claims.stream()
+                    .filter(claim -> claim.service().equals(service))
+                    .toList();
+            for (Claim writer : replicas.isEmpty() ? List.of(new Claim(service, 1)) : replicas) {
+                keys.add(copy.node().value() + "/" + service + "/" + writer.slot() + "/" + use.origin());
             }
         }
-        return writers.stream().map(writer -> copy.node().value() + "/" + writer.service() + "/" + writer.slot());
+        return keys.stream();
     }
 
-    private List<Mount> mountsOf(String name) {
-        return mountsByVolume.getOrDefault(name, List.of());
-    }
-
-    /**
-     * Returns the volume's backup labels. If the owning stack mounts the volume, only its labels count, so that another
-     * stack cannot disable the backups or shorten their retention.
-     */
-    private List<PolicyLabel> labelsOf(String name) {
-        List<Mount> owners = mountsOf(name).stream().filter(Mount::owns).toList();
-        List<Mount> deciding = owners.isEmpty() ? mountsOf(name) : owners;
-        return deciding.stream().flatMap(mount -> mount.label().stream()).toList();
+    private List<Use> usesOf(String name) {
+        return usesByVolume.getOrDefault(name, List.of());
     }
 
     private BackupSource volumeSource(List<VolumeCopy> copies) {
         List<Subject> subjects = new ArrayList<>();
         Map<String, ServiceSpec> services = new TreeMap<>();
         List<PolicyLabel> labels = new ArrayList<>();
+        SortedMap<String, String> hostPaths = new TreeMap<>();
         for (VolumeCopy copy : copies) {
-            List<Mount> mounts = mountsOf(copy.name());
-            subjects.add(copy.subject(state, mounts.stream().anyMatch(Mount::isGlobal)));
-            mounts.forEach(mount -> services.put(mount.spec().name(), mount.spec()));
-            labels.addAll(labelsOf(copy.name()));
+            List<DataMount> mounts =
+                    usesOf(copy.name()).stream().map(Use::mount).toList();
+            subjects.add(copy.subject(state, mounts.stream().anyMatch(DataMount::isGlobal)));
+            mounts.forEach(mount -> services.putIfAbsent(mount.spec().name(), mount.spec()));
+            deciding(usesOf(copy.name())).forEach(mount -> mount.label().ifPresent(labels::add));
+            hostPath(copy.name()).ifPresent(path -> hostPaths.put(copy.name(), path));
         }
         return new BackupSource(
                 List.copyOf(subjects),
@@ -212,7 +260,8 @@ public final class BackupSources {
                 List.copyOf(services.values()),
                 List.copyOf(labels),
                 "",
-                whyUnavailable(copies));
+                whyUnavailable(copies),
+                hostPaths);
     }
 
     private Optional<String> whyUnavailable(List<VolumeCopy> copies) {

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.policy.SpecPolicy;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.backup.PolicyLabel;
@@ -36,7 +37,8 @@ final class DumpSources {
                 List.of(spec),
                 List.of(label),
                 task.flatMap(chosen -> chosen.status().container()).orElse(""),
-                task.isPresent() ? Optional.empty() : Optional.of("service " + spec.name() + " has no running task")));
+                task.isPresent() ? Optional.empty() : Optional.of("service " + spec.name() + " has no running task"),
+                Immutable.emptyMap()));
     }
 
     private static boolean isRunning(ClusterState state, Task task) {

@@ -34,7 +34,9 @@ public record BackupStatus(
         /** The cluster state and the stored images. */
         CLUSTER,
         /** The deletion of old backups. */
-        PRUNE;
+        PRUNE,
+        /** The read-back of a part of the repository. Stored since log format 9. */
+        CHECK;
 
         public String text() {
             return name().toLowerCase(Locale.ROOT);
@@ -64,6 +66,7 @@ public record BackupStatus(
                 case DUMP -> "the dump of service " + name;
                 case CLUSTER -> "the backup of the cluster state";
                 case PRUNE -> "the deletion of old backups";
+                case CHECK -> "the read-back of backups";
             };
         }
     }

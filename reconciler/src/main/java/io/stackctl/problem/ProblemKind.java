@@ -18,6 +18,7 @@ public enum ProblemKind {
     VOLUME_CONFLICT(Category.VOLUME, 9),
     RESTORE_STALLED(Category.VOLUME, 9),
     BACKUP(Category.BACKUP, 8),
+    BACKUP_UNCOVERED(Category.BACKUP, 9),
     /** Stands for a kind that a newer manager has reported to this client. */
     OTHER(Category.CLUSTER, 9);
 

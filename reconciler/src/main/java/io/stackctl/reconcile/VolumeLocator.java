@@ -5,14 +5,18 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.SharedStorage;
 import io.stackctl.volume.VolumeMount;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -120,12 +124,29 @@ final class VolumeLocator implements Stage {
     private static void record(TickDraft draft, Task task, Predicate<LocalVolume> filter) {
         var state = draft.state();
         for (var change : draft.volumes()
-                .records(state, draft.spec(task), task.slot(), task.node().orElseThrow())) {
+                .records(
+                        state,
+                        withCurrentDataDirectories(draft, task),
+                        task.slot(),
+                        task.node().orElseThrow())) {
             if (change instanceof Change.PutVolume(var volume)
                     && filter.test(
                             state.volumes().get(volume.name()).orElseGet(() -> LocalVolume.named(volume.name())))) {
                 draft.put(change);
             }
         }
+    }
+
+    /** An update may declare a directory that the task already binds as data. Its successor must stay with that data. */
+    private static ServiceSpec withCurrentDataDirectories(TickDraft draft, Task task) {
+        ServiceSpec spec = draft.spec(task);
+        Service service = draft.state().services().get(task.service()).orElseThrow();
+        if (task.version().equals(service.version())
+                || DataDirectory.of(draft.spec(service)).isEmpty()) {
+            return spec;
+        }
+        var labels = new TreeMap<>(draft.spec(service).container().labels());
+        labels.putAll(spec.container().labels());
+        return spec.withContainer(spec.container().withLabels(labels));
     }
 }

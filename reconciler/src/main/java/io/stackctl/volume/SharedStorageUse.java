@@ -6,8 +6,6 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.Comparator;
@@ -52,7 +50,7 @@ final class SharedStorageUse {
         List<Task> runs = state.tasks().values().filter(this::hasMountedVolume).toList();
         if (runs.isEmpty()) {
             // Stopping or removing a service deletes its tasks, so nothing shows which storage it used last.
-            return !volume.claims().isEmpty() && isExternalIn(spec);
+            return !volume.claims().isEmpty();
         }
         List<Task> sharedRuns = runs.stream().filter(this::isOnSharedNode).toList();
         Instant lastLocalUse = runs.stream()
@@ -72,13 +70,6 @@ final class SharedStorageUse {
         return previous.isPresent()
                 ? isOnSharedNode(previous.get())
                 : sharedRuns.stream().anyMatch(Task::alive);
-    }
-
-    private boolean isExternalIn(ServiceSpec spec) {
-        return AnonymousVolumes.mounts(spec).stream()
-                .anyMatch(mount -> mount instanceof MountSpec.Volume named
-                        && !named.described()
-                        && VolumeMount.refersTo(spec, named, volume.name()));
     }
 
     private boolean hasMountedVolume(Task task) {

@@ -17,8 +17,10 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
+import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
 import io.stackctl.spec.NewService;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.backup.BackupPolicy;
@@ -141,7 +143,7 @@ class BackupScheduleTest {
         assertThat(due(0)).isEmpty();
 
         deploy(Map.of());
-        assertThat(problems(600)).isEmpty();
+        assertThat(problems(600)).containsExactly("data of service db is not backed up, because it has no schedule");
         assertThat(due(600)).isEmpty();
     }
 
@@ -165,7 +167,8 @@ class BackupScheduleTest {
 
         reportAsShared("n0", "data");
         assertThat(due(30).getFirst().source().names()).containsExactly("wal");
-        assertThat(problems(0)).isEmpty();
+        assertThat(problems(0))
+                .containsExactly("data of service db is not backed up, because it has a volume plugin or a device");
     }
 
     @Test
@@ -184,15 +187,13 @@ class BackupScheduleTest {
     @Test
     void aVolumeThatItsEngineReportsAsSharedIsListedAsNotBackedUp() {
         deploy(Map.of());
-        var service = state.services().get(new ServiceId("s")).orElseThrow();
+        repository("offsite", Optional.of("schedule=@daily"));
         reportAsShared("n2", "data");
-        assertThat(new UnsupportedMounts(state).of(service)).isEmpty();
+        assertThat(BackupCoverage.warnings(state)).isEmpty();
 
         reportAsShared("n0", "data");
 
-        assertThat(new UnsupportedMounts(state).of(service))
-                .map(MountSpec::target)
-                .containsExactly("/data");
+        assertThat(BackupCoverage.warnings(state)).map(CoverageGap::target).containsExactly("/data");
     }
 
     @Test
@@ -223,6 +224,70 @@ class BackupScheduleTest {
 
         assertThat(expired(List.of(snapshot(-1), snapshot(-2), snapshot(-3, "service=quarantined"))))
                 .containsExactly(at(-2));
+    }
+
+    @Test
+    void damageOutlastsBackupsAndPartialChecksUntilEverythingWasRead() {
+        repository("offsite", Optional.of("schedule=@hourly"));
+        deploy(Map.of());
+        assertThat(checksDue()).isEmpty();
+        assertThat(RepositoryDamage.record(state, "offsite", at(31), "bad pack"))
+                .isEmpty();
+        apply(List.of(new Change.PutSettings(state.settings().withFormat(9))));
+        BackupJob check = checksDue().getFirst();
+        finish(30, Optional.empty());
+
+        apply(RepositoryDamage.record(state, "offsite", at(31), "bad pack"));
+        var saved = state.backupStatuses().get("offsite/volume/data/db.1").orElseThrow();
+        assertThat(RepositoryDamage.appliedTo(state, saved).failure()).isPresent();
+        finish(90, Optional.empty());
+        apply(BackupSchedule.recordResult(state, check, at(91), at(91), Optional.empty()));
+        apply(RepositoryDamage.recordIntact(state, "offsite", at(30)));
+
+        assertThat(checksDue()).isEmpty();
+        assertThat(Problems.of(state, at(92)).active())
+                .anyMatch(problem -> problem.message().contains("offsite is damaged"));
+        apply(RepositoryDamage.recordIntact(state, "offsite", at(93)));
+        assertThat(RepositoryDamage.of(state, "offsite")).isEmpty();
+        assertThat(checksDue()).hasSize(1);
+    }
+
+    @Test
+    void aHostDirectoryNeedsAPolicyAWritableMountAndANewDaemon() {
+        repository("offsite", Optional.of("schedule=@daily"));
+        var writable = new MountSpec.Bind("/srv/db", "/db", false, Optional.empty(), false);
+        deployMount(writable, Map.of());
+        assertThat(warnings()).containsExactly(CoverageGap.Reason.HOST_PATH);
+        deployMount(writable, Map.of(BackupPolicy.MOUNT_LABEL + "/db", BackupPolicy.OFF));
+        assertThat(warnings()).isEmpty();
+        assertThat(due(1440)).isEmpty();
+
+        var policy = Map.of(BackupPolicy.MOUNT_LABEL + "/db", "schedule=@hourly");
+        deployMount(new MountSpec.Bind("/srv/db", "/db", true, Optional.empty(), false), policy);
+        assertThat(new BackupSources(state).hostPath("shop_path.srv.db")).isEmpty();
+        deployMount(new MountSpec.Bind("/srv/db/part", "/db", false, Optional.empty(), false), policy);
+        assertThat(new BackupSources(state).hostPath("shop_path.srv.db")).isEmpty();
+
+        deployMount(writable, policy);
+        assertThat(warnings()).isEmpty();
+        assertThat(due(30).getFirst().source().hostPaths()).isEqualTo(Map.of("shop_path.srv.db", "/srv/db"));
+        reportAsShared("n0");
+        assertThat(warnings()).containsExactly(CoverageGap.Reason.OLD_DAEMON);
+        assertThat(due(30)).isEmpty();
+    }
+
+    @Test
+    void theLabelInTheRemedyEndsTheWarningForAVolumeThatCannotBeSaved() {
+        repository("offsite", Optional.of("schedule=@daily"));
+        for (var name : List.of(Optional.<String>empty(), Optional.of("db-{{.Node.ID}}"))) {
+            var mount = new MountSpec.Volume(
+                    name, "/db", false, false, Optional.empty(), Immutable.emptyMap(), Optional.empty());
+            deployMount(mount, Map.of());
+            assertThat(Problems.of(state, START).active())
+                    .anyMatch(problem -> problem.remedy().text().endsWith("label io.stackctl.backup-mount./db=off"));
+            deployMount(mount, Map.of("io.stackctl.backup-mount./db", "off"));
+            assertThat(warnings()).isEmpty();
+        }
     }
 
     @Test
@@ -356,5 +421,28 @@ class BackupScheduleTest {
         return Retention.expired(state, "offsite", all, START).stream()
                 .map(BackupSnapshot::time)
                 .toList();
+    }
+
+    private List<CoverageGap.Reason> warnings() {
+        return BackupCoverage.warnings(state).stream().map(CoverageGap::reason).toList();
+    }
+
+    private List<BackupJob> checksDue() {
+        return BackupSchedule.due(state, BackupJob.all(state), at(1440)).stream()
+                .filter(job -> job.source().kind() == Kind.CHECK)
+                .toList();
+    }
+
+    private void deployMount(MountSpec mount, Map<String, String> labels) {
+        var service = service("s", "db");
+        var spec = NewService.of("db", "postgres");
+        var container = spec.container()
+                .withMounts(List.of(mount))
+                .withLabels(new TreeMap<>(Map.of(Namespace.LABEL, "shop", DataDirectory.LABEL + "srv.db", "/srv/db")));
+        apply(List.of(
+                new Change.PutService(service),
+                new Change.PutSpec(
+                        service.spec(), spec.withLabels(new TreeMap<>(labels)).withContainer(container)),
+                new Change.PutVolume(LocalVolume.named("shop_path.srv.db").with(NODE, LocalVolume.Copy.CURRENT))));
     }
 }

@@ -298,6 +298,43 @@ class BackupCommandsTest {
     }
 
     @Test
+    void theStatusListsUncoveredDataAndNamesNodes() {
+        status("far", "nodeid", 9);
+        var coverage = backups.overview.getCoverageBuilder().addAllHostnames(Pairs.toMessages(Map.of("nodeid", "m2")));
+        coverage.addGapsBuilder()
+                .setName("/srv/db")
+                .setStack("demo")
+                .addNodes("m3")
+                .setReason("host-path")
+                .setExplanation("why");
+        coverage.addGapsBuilder()
+                .setName("demo_data")
+                .setStack("demo")
+                .addNodes("m2")
+                .setReason("no-schedule");
+
+        assertThat(run(0, "backup status demo").out())
+                .containsPattern("demo_data +volume +m2 ")
+                .containsPattern("/srv/db +uncovered +m3 +why");
+        assertThat(run(0, "backup status --format {{.Copy}}:{{.Reason}}").out())
+                .isEqualTo("nodeid:no-schedule\nm3:host-path\n");
+        assertThat(run(0, "backup status -q").out()).isEqualTo("demo_data\n");
+    }
+
+    @Test
+    void aDeployRefusesAManagerThatWouldSkipAnUnmountedVolume() throws IOException {
+        var deploy = "deploy -d --backup demo -c "
+                + file("{services: {db: {image: app, volumes: ['data:/d']}}, volumes: {data: {}}}");
+        assertThat(run(1, deploy).err()).contains("too old to back up volume demo_data");
+
+        var _ = backups.overview.getCoverageBuilder();
+        run(0, deploy);
+        assertThat(backups.received(CreateBackupRequest.class))
+                .map(CreateBackupRequest::getUpcomingCount)
+                .containsExactly(1);
+    }
+
+    @Test
     void aDeployRecordsItsBackupAndStopsIfThatFails() throws IOException {
         var deploy = "deploy -d demo -c " + file("services: {web: {image: app}}");
         run(0, deploy);

@@ -47,6 +47,11 @@ public final class FakeVolumes implements EngineVolumes {
     }
 
     @Override
+    public List<MountingContainer> bindingContainers(String path) {
+        return List.of();
+    }
+
+    @Override
     public void remove(String name) {
         byName.remove(name);
     }

@@ -1,7 +1,14 @@
 package io.stackctl.simulation;
 
+import io.stackctl.backup.BackupCoverage;
+import io.stackctl.backup.BackupSources;
+import io.stackctl.backup.CoverageGap;
+import io.stackctl.cluster.BackupRepository;
+import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
@@ -12,8 +19,11 @@ import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.SharedStorage;
+import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeUsers;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,6 +39,15 @@ import java.util.TreeSet;
  * unless the cluster announced the loss or the operator gave the data up.
  */
 final class DataLedger implements Invariant {
+    static final BackupRepository REPOSITORY = new BackupRepository(
+            "offsite",
+            "id",
+            "/offsite",
+            Bytes.of(new byte[0]),
+            BackupRepository.Mode.READ_WRITE,
+            Optional.of("schedule=@daily"));
+    private static final int COMMITS_PER_COVERAGE_CHECK = 16;
+
     /** Where a path of a container leads: a file in one copy of a volume. */
     private record Location(String volume, int dataSet, String file) {}
 
@@ -49,6 +68,7 @@ final class DataLedger implements Invariant {
     private final Set<String> announcements = new TreeSet<>();
     private final Set<String> unplannedStacks = new TreeSet<>();
     private int records;
+    private int commits;
 
     DataLedger(DataStays disks) {
         this.disks = disks;
@@ -158,6 +178,68 @@ final class DataLedger implements Invariant {
         }
         write(task.get(), spec, node, visible);
         entries.put(replica, visible);
+    }
+
+    @Override
+    public void afterCommit(World world) {
+        // A sample keeps the simulation fast.
+        if (records > 0 && ++commits % COMMITS_PER_COVERAGE_CHECK == 0) {
+            checkBackupCoverage(world);
+        }
+    }
+
+    /** With a default schedule, whatever a running task writes is backed up on its node, or is listed with a true reason. */
+    static void checkBackupCoverage(World world) {
+        var state = world.state.with(List.of(new Change.PutBackupRepository(REPOSITORY)));
+        var sources = new BackupSources(state);
+        var saved = sources.all();
+        for (var task : world.tasks()) {
+            if (task.phase() != Phase.RUNNING || VolumeOperations.isLost(state, task)) {
+                continue;
+            }
+            var node = task.node().orElseThrow();
+            for (var mount :
+                    DataStays.volumes(state.spec(task.spec()), task.slot()).toList()) {
+                var name = mount.name().orElseThrow();
+                if (mount.readOnly()
+                        || saved.stream()
+                                .anyMatch(source -> source.names().contains(name)
+                                        && source.node().equals(task.node()))) {
+                    continue;
+                }
+                var reason = whyUncovered(state, mount, node);
+                var row = name.replaceFirst("(.*)_" + ServiceFile.DATA_DIRECTORY, "/srv/$1");
+                var gaps = BackupCoverage.gaps(state, sources);
+                Violation.unless(
+                        gaps.stream()
+                                .anyMatch(gap -> gap.name().equals(row)
+                                        && gap.nodes().contains(node)
+                                        && reason.equals(Optional.of(gap.reason()))),
+                        "%s writes %s on %s without a backup; expected the reason %s in %s",
+                        task.key(),
+                        name,
+                        node,
+                        reason,
+                        gaps);
+            }
+        }
+    }
+
+    private static Optional<CoverageGap.Reason> whyUncovered(ClusterState state, MountSpec.Volume mount, NodeId node) {
+        var name = mount.name().orElseThrow();
+        if (mount.disposable()) {
+            return Optional.of(CoverageGap.Reason.DISPOSABLE);
+        }
+        if (name.endsWith(ServiceFile.DATA_DIRECTORY)) {
+            return Optional.of(CoverageGap.Reason.HOST_PATH);
+        }
+        if (new SharedStorage(state).nodesReporting(name).contains(node)) {
+            return Optional.of(CoverageGap.Reason.SHARED_STORAGE);
+        }
+        return state.volumes()
+                .get(name)
+                .filter(volume -> volume.copies().containsKey(node) && !volume.isOn(node))
+                .map(_ -> CoverageGap.Reason.OLD_COPY);
     }
 
     /** One record in each mount, and one in the directory that a nested mount may later cover. */

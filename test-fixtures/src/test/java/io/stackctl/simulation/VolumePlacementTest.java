@@ -261,6 +261,23 @@ class VolumePlacementTest {
         assertThat(nodes("db")).hasSize(1).doesNotContain("n0");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStoppedServiceWhoseOwnVolumeBecameSharedWaitsForEitherRemedy(boolean forget) {
+        dropLocalDataInvariants();
+        reportAsShared("n1", "n2");
+        steps.deploy("db good:1 replicas=1 volume=data");
+        restartWithStaleCopy("n0");
+        if (forget) {
+            steps.accepted(new OperatorCommand.ForgetVolume("a_data"));
+            steps.scenario.comesToRest();
+        } else {
+            steps.deploy("db good:1 replicas=1 volume=data node=n0");
+        }
+
+        assertThat(nodes("db")).singleElement().isIn(forget ? List.of("n1", "n2") : List.of("n0"));
+    }
+
     @Test
     void aConstraintChoosesTheLocalCopyOverSharedStorageThatWasUsedLast() {
         startWithStaleCopy("n0");
@@ -485,6 +502,10 @@ class VolumePlacementTest {
 
     private void startWithStaleCopy(String node) {
         deployOnSharedStorage();
+        restartWithStaleCopy(node);
+    }
+
+    private void restartWithStaleCopy(String node) {
         steps.accepted(new OperatorCommand.Operate(Operation.STOP, "a", "db"));
         steps.scenario.comesToRest();
         recordStaleCopy(node);

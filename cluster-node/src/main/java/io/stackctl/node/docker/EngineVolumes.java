@@ -39,6 +39,9 @@ public interface EngineVolumes {
 
     List<MountingContainer> mountingContainers(String name) throws RuntimeFailure;
 
+    /** The containers that bind-mount the host directory or a part of it. */
+    List<MountingContainer> bindingContainers(String path) throws RuntimeFailure;
+
     /** The directory on the engine's host that contains the local volumes. */
     String directory() throws RuntimeFailure;
 

@@ -44,6 +44,9 @@ public record BackupPolicy(
      */
     public static final String VOLUME_LABEL = "io.stackctl.backup-volume.";
 
+    /** The prefix of the service label with the policy of one mount. It is followed by the path in the container. */
+    public static final String MOUNT_LABEL = "io.stackctl.backup-mount.";
+
     /** The value of a volume's label that excludes it from all backups. */
     public static final String OFF = "off";
 

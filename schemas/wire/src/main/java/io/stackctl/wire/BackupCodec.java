@@ -129,6 +129,7 @@ public final class BackupCodec {
             case VOLUME -> BackupKindMessage.BACKUP_KIND_VOLUME;
             case DUMP -> BackupKindMessage.BACKUP_KIND_DUMP;
             case CLUSTER -> BackupKindMessage.BACKUP_KIND_CLUSTER;
+            case CHECK -> BackupKindMessage.BACKUP_KIND_CHECK;
             case PRUNE -> BackupKindMessage.BACKUP_KIND_PRUNE;
         };
     }
@@ -138,6 +139,7 @@ public final class BackupCodec {
             case BACKUP_KIND_VOLUME -> BackupStatus.Kind.VOLUME;
             case BACKUP_KIND_DUMP -> BackupStatus.Kind.DUMP;
             case BACKUP_KIND_CLUSTER -> BackupStatus.Kind.CLUSTER;
+            case BACKUP_KIND_CHECK -> BackupStatus.Kind.CHECK;
             case BACKUP_KIND_PRUNE -> BackupStatus.Kind.PRUNE;
             case BACKUP_KIND_UNSPECIFIED, UNRECOGNIZED ->
                 throw DecodeException.fromNewerVersion("an unknown kind of backup");

@@ -3,6 +3,7 @@ package io.stackctl.cli.binds;
 import io.stackctl.cli.binds.BindResolver.Resolved;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Mount;
+import io.stackctl.convert.hostpath.HostDirectories;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.FileReference;
@@ -138,8 +139,8 @@ final class ServiceBinds {
         }
         configs.sort(Comparator.comparing(FileReference::name).thenComparing(FileReference::target));
         var container = spec.container();
-        return spec.withContainer(
-                container.withMounts(mounts).withLabels(labels).withFiles(container.secrets(), configs));
+        return HostDirectories.declare(spec.withContainer(
+                container.withMounts(mounts).withLabels(labels).withFiles(container.secrets(), configs)));
     }
 
     private SortedMap<Path, Boolean> targetsBelow(Path outer) {

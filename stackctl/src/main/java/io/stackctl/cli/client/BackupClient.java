@@ -12,9 +12,14 @@ import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.BackupStatus;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.BackupCodec;
 import io.stackctl.wire.Pairs;
+import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.proto.AddBackupRepositoryRequest;
+import io.stackctl.wire.proto.BackupCoverageMessage;
 import io.stackctl.wire.proto.BackupSelector;
 import io.stackctl.wire.proto.BackupsGrpc;
 import io.stackctl.wire.proto.CancelRestoreRequest;
@@ -162,14 +167,31 @@ public final class BackupClient {
             for (var message : reply.getStatusesList()) {
                 statuses.add(BackupCodec.read(message));
             }
+            for (var message : reply.getChecksList()) {
+                statuses.add(BackupCodec.read(message));
+            }
             return new BackupOverview(
                     repositories,
                     statuses,
                     reply.getRestoresList().stream()
                             .map(restore -> new BackupOverview.Restore(
                                     restore.getVolume(), restore.getNode(), restore.getError(), restore.getNoBackup()))
-                            .toList());
+                            .toList(),
+                    reply.hasCoverage() ? Optional.of(coverage(reply.getCoverage())) : Optional.empty());
         });
+    }
+
+    private static BackupOverview.Coverage coverage(BackupCoverageMessage message) {
+        List<BackupOverview.Gap> gaps = message.getGapsList().stream()
+                .map(gap -> new BackupOverview.Gap(
+                        gap.getName(),
+                        gap.getStack(),
+                        gap.getServicesList(),
+                        gap.getNodesList(),
+                        gap.getReason(),
+                        gap.getExplanation()))
+                .toList();
+        return new BackupOverview.Coverage(gaps, Pairs.fromMessages(message.getHostnamesList()));
     }
 
     /** A manager that predates backups does not implement the call, so the result is an empty overview. */
@@ -219,11 +241,16 @@ public final class BackupClient {
         return createBackup(request.build(), progress).orElseThrow(BackupClient::unconfirmedError);
     }
 
-    /** Returns empty if the stack has nothing to save. */
-    public Optional<BackupId> createUnlessEmpty(String stack, Progress progress)
+    /** Saves the data that the stack mounts now, or will mount with this spec. Returns empty if there is none. */
+    public Optional<BackupId> createUnlessEmpty(StackSpec stack, Progress progress)
             throws ClusterException, InterruptedException {
-        return createBackup(
-                CreateBackupRequest.newBuilder().setTarget(stack).setIfAny(true).build(), progress);
+        var request = CreateBackupRequest.newBuilder().setTarget(stack.name()).setIfAny(true);
+        for (ServiceSpec service : stack.services()) {
+            if (!service.container().mounts().isEmpty() || AnonymousVolumes.generation(service) > 0) {
+                request.addUpcoming(SpecCodec.toMessage(service));
+            }
+        }
+        return createBackup(request.build(), progress);
     }
 
     /** In this call, the {@code committed} message consists of the backup's ID. */

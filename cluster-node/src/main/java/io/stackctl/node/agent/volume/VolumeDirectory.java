@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /** The directory that holds the data of a volume, at the path through which this process can access it. */
 public record VolumeDirectory(Path path) {
     /** The host's file system, for a daemon that runs in a container with the host's PID namespace. */
-    private static final String HOST_ROOT = "/proc/1/root";
+    public static final String HOST_ROOT = "/proc/1/root";
 
     public static VolumeDirectory of(EngineVolumes.Volume volume) throws IOException {
         if (!volume.onNodeDisk()) {

@@ -53,7 +53,10 @@ public final class BackupCommands implements VolumeBackups {
 
     @Override
     public void backup(VolumeBackup command, CommandStream stream) throws IOException, InterruptedException {
-        runAndSendResult(stream, new FileBackup(runtime, engine(), usedVolumes, pauseLock, command)::run);
+        runAndSendResult(
+                stream,
+                new FileBackup(runtime, HostDirectoryVolumes.of(engine(), command), usedVolumes, pauseLock, command)
+                        ::run);
     }
 
     @Override

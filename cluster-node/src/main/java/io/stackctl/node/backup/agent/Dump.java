@@ -9,6 +9,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.DumpBackup;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +19,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,7 +89,7 @@ record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes,
         }
         int code = exec.exitCode();
         long size = Files.size(file);
-        if (code != 0 || size == 0) {
+        if (code != 0 || size == 0 || isEmptyGzip(file)) {
             // Stderr may contain secrets, so it starts on the second line. Only the first line is stored and sent to
             // webhooks.
             throw new IOException(("the dump command "
@@ -95,6 +98,16 @@ record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes,
                     .strip());
         }
         return size;
+    }
+
+    /** What {@code DUMP | gzip} writes if the dump fails inside a script, where its exit code is lost. */
+    private static boolean isEmptyGzip(Path file) throws IOException {
+        try (var raw = Files.newInputStream(file);
+                var content = new GZIPInputStream(raw)) {
+            return content.read() < 0;
+        } catch (ZipException | EOFException _) {
+            return false;
+        }
     }
 
     private void hangUp(ContainerCommand exec) {

@@ -1,27 +1,30 @@
 package io.stackctl.node.backup.manager;
 
 import io.grpc.StatusException;
+import io.stackctl.backup.BackupCoverage;
 import io.stackctl.backup.BackupJob;
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.backup.BackupSource;
+import io.stackctl.backup.BackupSources;
+import io.stackctl.backup.CoverageGap;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.backup.RestoreOperations;
 import io.stackctl.backup.RestorePlanner;
 import io.stackctl.backup.RestoreRefusal;
-import io.stackctl.backup.UnsupportedMounts;
+import io.stackctl.backup.UpcomingRelease;
 import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.NodesNamed;
 import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.backup.manager.Reservations.LockSet;
-import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.node.volume.manager.ChangeVolumes;
 import io.stackctl.node.volume.manager.Refusals;
-import io.stackctl.spec.RunOnce;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.proto.BackupSelector;
@@ -29,7 +32,6 @@ import io.stackctl.wire.proto.CancelRestoreRequest;
 import io.stackctl.wire.proto.CreateBackupRequest;
 import io.stackctl.wire.proto.PruneBackupsRequest;
 import io.stackctl.wire.proto.RestoreBackupRequest;
-import java.io.OutputStream;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -47,7 +49,8 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
     void create(CreateBackupRequest request) throws StatusException, InterruptedException {
         var target = request.getTarget();
         var _ = OpenRepository.names(operation.state(), request.getRepository());
-        var candidates = BackupJob.all(operation.state()).stream()
+        var upcoming = new UpcomingVolumes(operation, caller.grant(), runner.nodes()).find(request);
+        var candidates = jobs(upcoming).stream()
                 .filter(job -> request.getRepository().isEmpty()
                         ? job.isScheduled() || job.source().usesDefaultPolicy()
                         : job.repository().equals(request.getRepository()))
@@ -70,9 +73,12 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
             }
         }
         requireSpecs(target);
-        warnAboutMountsNotBackedUp(target);
+        warnAboutGaps(target, upcoming);
         if (jobs.isEmpty() && !(target.isEmpty() && caller.grant().isAdmin())) {
             if (request.getIfAny()) {
+                if (request.getUpcomingCount() == 0) {
+                    refuseVolumesOfRemovedStack(target);
+                }
                 return;
             }
             throw Replies.notFound("found no volume or dump to back up" + (target.isEmpty() ? "" : " for " + target)
@@ -84,7 +90,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                         && access().canSee(job.source()))
                 .forEach(jobs::add);
         var id = BackupRunner.newId();
-        run(jobs, id);
+        run(jobs, id, upcoming);
         operation.reportCommitted(id);
     }
 
@@ -101,23 +107,33 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         }
     }
 
-    private void warnAboutMountsNotBackedUp(String target) throws StatusException, InterruptedException {
-        var state = operation.state();
-        var unsupported = new UnsupportedMounts(state);
-        for (var service : caller.visibleState(state).services()) {
-            if (!state.specs().contains(service.spec())) {
-                if (target.isEmpty()) {
-                    operation.warn("service " + service.name() + " is not backed up, because its spec is missing");
-                }
-                continue;
+    private List<BackupJob> jobs(UpcomingRelease upcoming) {
+        ClusterState state = operation.state();
+        return BackupJob.all(state, new BackupSources(state, upcoming));
+    }
+
+    private void warnAboutGaps(String target, UpcomingRelease upcoming) throws StatusException, InterruptedException {
+        ClusterState state = operation.state();
+        for (CoverageGap gap : BackupCoverage.gaps(state, new BackupSources(state, upcoming))) {
+            boolean selected = List.of("", gap.stack(), gap.name()).contains(target)
+                    || gap.services().contains(target);
+            if (selected && gap.mayMissManualBackup() && caller.grant().covers(gap.stack())) {
+                operation.warn(gap.message());
             }
-            var spec = state.spec(service);
-            if (RunOnce.source(spec).isEmpty()
-                    && List.of("", spec.name(), BackupSource.stack(spec)).contains(target)) {
-                for (var mount : unsupported.of(service)) {
-                    operation.warn(spec.name() + ":" + mount.target()
-                            + " is not backed up, because it is not a named local volume");
-                }
+        }
+    }
+
+    /** The CLI of 1.0.0 does not send the next release, which may mount the volumes that a removal left. */
+    private void refuseVolumesOfRemovedStack(String stack) throws StatusException {
+        ClusterState state = operation.state();
+        boolean exists = state.stacks().values().anyMatch(found -> found.name().equals(stack) && !found.removing());
+        if (exists || !caller.grant().covers(stack)) {
+            return;
+        }
+        for (LocalVolume volume : state.volumes()) {
+            if (volume.owner().equals(Optional.of(stack)) && !volume.nodes().isEmpty()) {
+                throw Refusals.refused("no service mounts volume " + volume.name()
+                        + " now; upgrade the CLI if the release mounts it, or else deploy without --backup");
             }
         }
     }
@@ -131,17 +147,18 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
             throw Refusals.refused(
                     "the cluster deletes nothing from an append-only or read-only repository; run `restic forget` with other credentials");
         }
-        run(jobs, "");
+        run(jobs, "", UpcomingRelease.NONE);
         operation.reportCommitted("Deleted the expired backups");
     }
 
     /** One failure does not keep the other jobs from running. */
-    private void run(List<BackupJob> jobs, String id) throws StatusException, InterruptedException {
+    private void run(List<BackupJob> jobs, String id, UpcomingRelease upcoming)
+            throws StatusException, InterruptedException {
         var failures = new ArrayList<String>();
         for (var planned : jobs) {
             try (var _ = reservations.reserve(LockSet.of(planned), operation)) {
                 // The volume may have moved while earlier jobs ran.
-                var job = BackupJob.all(operation.state()).stream()
+                var job = jobs(upcoming).stream()
                         .filter(current -> current.key().equals(planned.key())
                                 && LockSet.of(current).equals(LockSet.of(planned))
                                 && access().canSee(current.source()))
@@ -157,6 +174,9 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
             }
         }
         if (!failures.isEmpty()) {
+            if (!id.isEmpty() && failures.size() < jobs.size()) {
+                failures.add("the rest was saved as backup " + id);
+            }
             throw Refusals.refused(String.join("\n", failures));
         }
     }
@@ -164,12 +184,19 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
     void verify(BackupSelector selector) throws StatusException, InterruptedException {
         if (selector.getTarget().isEmpty() && selector.getId().isEmpty()) {
             access().requireAdmin("checking a whole repository");
+            var failures = new ArrayList<String>();
             for (var name : OpenRepository.names(operation.state(), selector.getRepository())) {
                 try (var _ = reservations.reserve(LockSet.repository(name), operation)) {
                     operation.reportStep("Reading all data of repository " + name);
-                    OpenRepository.of(operation.state(), name).use(operation, Restic::check);
+                    new ReadBack(operation).everything(name);
                     operation.reportCommitted("Repository " + name + " is intact");
+                } catch (StatusException failure) {
+                    operation.check();
+                    failures.add(Operation.reason(failure));
                 }
+            }
+            if (!failures.isEmpty()) {
+                throw Refusals.refused(String.join("\n", failures));
             }
             return;
         }
@@ -185,9 +212,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                         snapshot.subjects().stream().map(BackupSnapshot::path).collect(Collectors.joining(", "))
                                 + " in backup " + snapshot.backupId();
                 operation.reportStep("Reading " + contents);
-                // Restic checks the hash of everything that it reads.
-                OpenRepository.of(operation.state(), snapshot.repository())
-                        .use(operation, restic -> restic.dump(snapshot.id(), "/", OutputStream.nullOutputStream()));
+                new ReadBack(operation).snapshot(snapshot);
                 operation.reportCommitted(
                         "Verified " + contents + " of " + snapshot.time().truncatedTo(ChronoUnit.SECONDS));
             }

@@ -4,6 +4,7 @@ import io.grpc.StatusException;
 import io.stackctl.backup.BackupJob;
 import io.stackctl.backup.BackupSchedule;
 import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.backup.RepositoryDamage;
 import io.stackctl.backup.Retention;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.containment.Bug;
@@ -11,6 +12,7 @@ import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.node.volume.manager.VolumeNodes;
 import io.stackctl.volume.VolumeReasons;
+import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.DumpBackup;
 import io.stackctl.wire.proto.VolumeBackup;
 import io.stackctl.wire.proto.VolumeCommand;
@@ -35,6 +37,11 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         try {
             attempt(job, id, operation);
         } catch (StatusException failure) {
+            if (wasSavedBeforeDisconnect(job, id, operation)) {
+                operation.store(
+                        "record " + description,
+                        state -> BackupSchedule.recordResult(state, job, startedAt, Instant.now(), Optional.empty()));
+            }
             // A client disconnect or a leader change is not recorded as a failure of the backup.
             operation.check();
             var error = BackupSchedule.errorSummary(Operation.reason(failure));
@@ -48,6 +55,31 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         operation.store(
                 "record " + description,
                 state -> BackupSchedule.recordResult(state, job, startedAt, Instant.now(), Optional.empty()));
+    }
+
+    private static boolean wasSavedBeforeDisconnect(BackupJob job, String id, Operation operation)
+            throws StatusException, InterruptedException {
+        try {
+            operation.check();
+            return false;
+        } catch (StatusException _) {
+            return job.source().node().isPresent()
+                    && !isDamaged(job, operation)
+                    && !snapshotsOf(job, id, operation.withoutClient()).isEmpty();
+        }
+    }
+
+    private static boolean isDamaged(BackupJob job, Operation operation) {
+        return RepositoryDamage.of(operation.state(), job.repository()).isPresent();
+    }
+
+    private static List<BackupSnapshot> snapshotsOf(BackupJob job, String id, Operation operation)
+            throws StatusException, InterruptedException {
+        operation.check();
+        String subject =
+                BackupSnapshot.tag("subject", job.source().subjects().getFirst().key());
+        return OpenRepository.of(operation.state(), job.repository())
+                .snapshots(operation, BackupSnapshot.tag("backup", id), subject);
     }
 
     private void attempt(BackupJob job, String id, Operation operation) throws StatusException, InterruptedException {
@@ -70,6 +102,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
                                             .setRepository(repository.access())
                                             .addAllTags(tags)
                                             .addAllVolumes(source.names())
+                                            .addAllHostPaths(Pairs.toMessages(source.hostPaths()))
                                             .setMaxPauseMillis(job.maxPause().toMillis())
                                             .setLiveFallback(job.liveFallback())));
                 case DUMP ->
@@ -84,7 +117,9 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
                                             .addAllCommand(List.of(
                                                     "/bin/sh",
                                                     "-c",
-                                                    source.policies().getFirst().command()))
+                                                    PipelineFailures.detectIn(source.policies()
+                                                            .getFirst()
+                                                            .command())))
                                             .setFile(BackupSnapshot.path(
                                                     source.subjects().getFirst()))));
                 case CLUSTER -> {
@@ -92,6 +127,14 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
                     archive.save(state, repository, tags, operation);
                 }
                 case PRUNE -> prune(job.repository(), repository, operation);
+                case CHECK -> new ReadBack(operation).scheduledPart(job);
+            }
+            if (isDamaged(job, operation)) {
+                // Restic reuses stored data without reading it, so the new snapshot may be damaged too.
+                for (BackupSnapshot snapshot : snapshotsOf(job, id, operation)) {
+                    operation.reportStep("Reading the backup, because repository " + job.repository() + " is damaged");
+                    new ReadBack(operation).snapshot(snapshot);
+                }
             }
         } catch (RuntimeException bug) {
             throw Replies.internal(Bug.of(bug));
@@ -118,6 +161,10 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
 
     private static void prune(String name, OpenRepository repository, Operation operation)
             throws StatusException, InterruptedException {
+        if (RepositoryDamage.of(operation.state(), name).isPresent()) {
+            // An expired backup may be the last readable one.
+            throw Refusals.refused(RepositoryDamage.message(name));
+        }
         var snapshots = repository.snapshots(operation);
         var expired = Retention.expired(operation.state(), name, snapshots, Instant.now());
         operation.reportStep("Deleting " + expired.size() + " of " + snapshots.size() + " snapshots from " + name);

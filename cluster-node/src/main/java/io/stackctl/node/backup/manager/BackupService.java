@@ -120,10 +120,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
                     .forEach(repository -> reply.addRepositories(BackupCodec.toMessage(repository).toBuilder()
                             .clearSealedAccess()
                             .setLocation(access.caller().grant().isAdmin() ? repository.location() : "")));
-            access.caller()
-                    .visibleState(state)
-                    .backupStatuses()
-                    .forEach(status -> reply.addStatuses(BackupCodec.toMessage(status)));
+            StatusReport.addTo(reply, state, access.caller());
             var restores = PlannedRestore.all(state);
             if (restores.isEmpty()) {
                 return reply.build();

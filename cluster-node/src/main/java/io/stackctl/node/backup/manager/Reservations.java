@@ -2,6 +2,7 @@ package io.stackctl.node.backup.manager;
 
 import io.grpc.StatusException;
 import io.stackctl.backup.BackupJob;
+import io.stackctl.backup.BackupSource;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.cluster.BackupStatus.Kind;
 import java.util.ArrayList;
@@ -17,20 +18,27 @@ final class Reservations {
     /** The names of the resources that an operation locks exclusively, and of those that it can share with others. */
     record LockSet(List<String> exclusive, List<String> shared) {
         /**
-         * A backup locks its node exclusively, which limits the disk space used for temporary copies. A prune locks its
-         * repository exclusively, because restic prunes only an unused repository.
+         * A backup of files locks its node, which limits the disk space used for temporary copies. A dump does not, because
+         * a command that hangs would stop the node's other backups. Restic prunes only an unused repository.
          */
         static LockSet of(BackupJob job) {
             var repository = List.of("repository " + job.repository());
-            return job.source().kind() == Kind.PRUNE
-                    ? new LockSet(repository, List.of())
-                    : new LockSet(
+            BackupSource source = job.source();
+            List<String> subjects = source.names().stream()
+                    .map(name -> source.kind() + " " + name)
+                    .toList();
+            return switch (source.kind()) {
+                case PRUNE -> new LockSet(repository, List.of());
+                case CHECK -> new LockSet(List.of(job.key()), repository);
+                case DUMP, CLUSTER -> new LockSet(subjects, repository);
+                case VOLUME ->
+                    new LockSet(
                             Stream.concat(
-                                            job.source().names().stream()
-                                                    .map(name -> job.source().kind() + " " + name),
-                                            job.source().node().map(node -> "node " + node).stream())
+                                            subjects.stream(),
+                                            Stream.of("node " + source.node().orElseThrow()))
                                     .toList(),
                             repository);
+            };
         }
 
         static LockSet of(List<PlannedRestore> restores) {

@@ -320,6 +320,11 @@ public final class Restic {
         transfer.run("check", "--no-lock", "--read-data");
     }
 
+    /** Like {@link #check()}, but reads the data of only one of several parts, which are numbered from 1. */
+    public void check(int part, int parts) throws IOException, InterruptedException {
+        transfer.run("check", "--no-lock", "--read-data-subset=" + part + "/" + parts);
+    }
+
     /** Runs a command that needs a lock. {@code restic unlock} removes only the locks of processes that are gone. */
     ResticProcess.Exit<String> runWithLock(ResticProcess process, List<String> arguments)
             throws IOException, InterruptedException {

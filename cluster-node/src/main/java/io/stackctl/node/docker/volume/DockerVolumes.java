@@ -7,12 +7,12 @@ import io.stackctl.node.docker.container.ContainerRequest;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
@@ -61,23 +61,36 @@ public final class DockerVolumes implements EngineVolumes {
     public List<MountingContainer> mountingContainers(String name) throws RuntimeFailure {
         var filters = ContainerRequest.object();
         filters.putArray("volume").add(name);
-        var containers = new ArrayList<MountingContainer>();
-        for (var container :
-                http.call(EngineCall.get("containers", "json").with("all", true).with("filters", filters.toString()))) {
-            var state = container.path("State").asString("");
-            containers.add(new MountingContainer(
-                    container.path("Id").asString(""),
-                    container.path("Names").path(0).asString("").replaceFirst("^/", ""),
-                    container.path("Labels").has(Labels.TASK),
-                    !EXITED_STATES.contains(state) && !state.equals("created") && !state.equals("removing"),
-                    EXITED_STATES.contains(state),
-                    container
-                            .path("Mounts")
-                            .valueStream()
-                            .anyMatch(mount -> mount.path("Name").asString("").equals(name)
-                                    && mount.path("RW").asBoolean(true))));
-        }
-        return containers;
+        return http.call(EngineCall.get("containers", "json").with("all", true).with("filters", filters.toString()))
+                .valueStream()
+                .map(container -> readContainer(
+                        container, mount -> mount.path("Name").asString("").equals(name)))
+                .toList();
+    }
+
+    @Override
+    public List<MountingContainer> bindingContainers(String path) throws RuntimeFailure {
+        Predicate<JsonNode> binds = mount -> mount.path("Type").asString("").equals("bind")
+                && (mount.path("Source").asString("") + "/").startsWith(path + "/");
+        return http.call(EngineCall.get("containers", "json").with("all", true))
+                .valueStream()
+                .filter(container -> container.path("Mounts").valueStream().anyMatch(binds))
+                .map(container -> readContainer(container, binds))
+                .toList();
+    }
+
+    private static MountingContainer readContainer(JsonNode container, Predicate<JsonNode> mounts) {
+        var state = container.path("State").asString("");
+        return new MountingContainer(
+                container.path("Id").asString(""),
+                container.path("Names").path(0).asString("").replaceFirst("^/", ""),
+                container.path("Labels").has(Labels.TASK),
+                !EXITED_STATES.contains(state) && !state.equals("created") && !state.equals("removing"),
+                EXITED_STATES.contains(state),
+                container
+                        .path("Mounts")
+                        .valueStream()
+                        .anyMatch(mounts.and(mount -> mount.path("RW").asBoolean(true))));
     }
 
     @Override

@@ -44,7 +44,8 @@ public final class VolumeNodes {
     private final Semaphore queries = new Semaphore(VolumeLimits.MAX_QUERIES);
 
     /** The volumes of the nodes that responded, and why the others did not. */
-    record QueryResults(Map<NodeId, SortedMap<String, EngineVolumeMessage>> volumes, Map<NodeId, String> failures) {}
+    public record QueryResults(
+            Map<NodeId, SortedMap<String, EngineVolumeMessage>> volumes, Map<NodeId, String> failures) {}
 
     public VolumeNodes(Publisher publisher, AgentService agents, CommandBroker broker) {
         this.publisher = publisher;
@@ -158,7 +159,7 @@ public final class VolumeNodes {
     }
 
     /** Queries all nodes. */
-    QueryResults queryAllNodes(VolumeQuery query) {
+    public QueryResults queryAllNodes(VolumeQuery query) {
         return queryAllNodes(query, VolumeLimits.LIST_TIMEOUT);
     }
 

@@ -1,5 +1,6 @@
 package io.stackctl.cli.client.state;
 
+import io.stackctl.backup.CoverageGap;
 import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.BackupStatus;
 import java.time.Instant;
@@ -10,9 +11,33 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 
-/** What the cluster state records about backups. */
-public record BackupOverview(List<BackupRepository> repositories, List<BackupStatus> statuses, List<Restore> restores) {
+/** What the cluster state records about backups. A manager of version 1.0.0 reports no {@code coverage}. */
+public record BackupOverview(
+        List<BackupRepository> repositories,
+        List<BackupStatus> statuses,
+        List<Restore> restores,
+        Optional<Coverage> coverage) {
     public static final BackupOverview NONE = new BackupOverview(List.of(), List.of(), List.of());
+
+    public BackupOverview(List<BackupRepository> repositories, List<BackupStatus> statuses, List<Restore> restores) {
+        this(repositories, statuses, restores, Optional.empty());
+    }
+
+    /** {@code hostnames}: of the nodes whose IDs name copies in the statuses. */
+    public record Coverage(List<Gap> gaps, Map<String, String> hostnames) {
+        public static final Coverage NONE = new Coverage(List.of(), Map.of());
+    }
+
+    /** Data that no scheduled backup saves. {@code reason} is a code, which may be one that only a later version knows. */
+    public record Gap(
+            String name, String stack, List<String> services, List<String> nodes, String reason, String explanation) {
+        /** Whether the status is that of a manual backup of this data. */
+        public boolean explains(BackupStatus status) {
+            return reason.equals(CoverageGap.Reason.NO_SCHEDULE.code())
+                    && status.subject().kind() == BackupStatus.Kind.VOLUME
+                    && status.subject().name().equals(name);
+        }
+    }
 
     /**
      * An unfinished restore.
@@ -53,5 +78,11 @@ public record BackupOverview(List<BackupRepository> repositories, List<BackupSta
         var volumes = new HashMap<String, Optional<Instant>>();
         copies.forEach((copy, time) -> volumes.merge(copy.name(), time, BinaryOperator.minBy(byTime)));
         return volumes;
+    }
+
+    /** Whether a copy without a recorded location, such as a global service's, has a backup status. */
+    public boolean savesCopyOn(String volume, String nodeId) {
+        var subject = new BackupStatus.Subject(BackupStatus.Kind.VOLUME, volume, nodeId);
+        return statuses.stream().anyMatch(status -> status.subject().equals(subject));
     }
 }

@@ -12,6 +12,7 @@ import io.stackctl.template.Value;
 import io.stackctl.text.ByteSizes;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The rows of the {@code backup} listings. */
@@ -55,7 +56,7 @@ final class BackupRows {
             "CLUSTER");
 
     static final Layout STATUSES = Layout.of(
-            "{{.Name}}\t{{.Kind}}\t{{.Copy}}\t{{.Repository}}\t{{.Schedule}}\t{{.LastGood}}\t{{.Next}}\t{{.Error}}",
+            "{{.Name}}\t{{.Kind}}\t{{.CopyName}}\t{{.Repository}}\t{{.Schedule}}\t{{.LastGood}}\t{{.Next}}\t{{.Error}}",
             "{{.Name}}",
             "name: {{.Name}}\nkind: {{.Kind}}\ncopy: {{.Copy}}\n",
             "Name",
@@ -77,7 +78,18 @@ final class BackupRows {
             "Stack",
             "STACK",
             "LastGoodAt",
-            "LAST GOOD AT");
+            "LAST GOOD AT",
+            "CopyName",
+            "COPY",
+            "Reason",
+            "REASON",
+            "Explanation",
+            "WHY UNCOVERED");
+
+    static final Layout STATUSES_WITH_GAPS =
+            new Layout(STATUSES.table() + "\t{{.Explanation}}", STATUSES.quiet(), STATUSES.raw(), STATUSES.headers());
+
+    private static final int MAX_LISTED_NODES = 3;
 
     private BackupRows() {}
 
@@ -114,11 +126,17 @@ final class BackupRows {
                 .row();
     }
 
-    static Value.Struct of(BackupStatus status, Instant now) {
+    static Value.Struct of(BackupStatus status, BackupOverview.Coverage coverage, Instant now) {
+        String copy = status.subject().copy();
+        Optional<BackupOverview.Gap> gap =
+                coverage.gaps().stream().filter(found -> found.explains(status)).findFirst();
         return new RowBuilder()
                 .put("Name", status.subject().name())
                 .put("Kind", status.subject().kind().text())
-                .put("Copy", status.subject().copy())
+                .put("Copy", copy)
+                .put("CopyName", coverage.hostnames().getOrDefault(copy, copy))
+                .put("Reason", gap.map(BackupOverview.Gap::reason).orElse(""))
+                .put("Explanation", gap.map(BackupOverview.Gap::explanation).orElse(""))
                 .put("Repository", status.repository())
                 .put("Stack", status.stack())
                 .put("Schedule", status.schedule())
@@ -142,8 +160,25 @@ final class BackupRows {
         return row.put("Name", restore.volume())
                 .put("Kind", "restore")
                 .put("Copy", restore.node())
+                .put("CopyName", restore.node())
                 .put("Next", restore.stalled() ? "waiting" : "in progress")
                 .put("Error", restore.noBackup() && restore.error().isEmpty() ? "no backup" : restore.error())
+                .row();
+    }
+
+    static Value.Struct of(BackupOverview.Gap gap) {
+        var row = new RowBuilder();
+        STATUSES.headers().keySet().forEach(field -> row.put(field, ""));
+        String nodes = String.join(",", gap.nodes());
+        return row.put("Name", TerminalText.singleLine(gap.name()))
+                .put("Kind", "uncovered")
+                .put("Copy", nodes)
+                .put(
+                        "CopyName",
+                        gap.nodes().size() > MAX_LISTED_NODES ? gap.nodes().size() + " nodes" : nodes)
+                .put("Stack", gap.stack())
+                .put("Reason", gap.reason())
+                .put("Explanation", gap.explanation())
                 .row();
     }
 

@@ -49,7 +49,13 @@ public final class ListVolumesCommand implements Callable<Integer> {
                             volume,
                             last.map(at -> Cells.ago(at, context.clock().instant()))
                                     .orElse("never")));
-            var rows = VolumeRows.of(listed.volumes(), filters, list.namesOnly(), ages);
+            var rows = VolumeRows.of(
+                    listed.volumes(),
+                    filters,
+                    list.namesOnly(),
+                    (volume, copy) -> copy.isCurrent() || backups.savesCopyOn(volume, copy.nodeId())
+                            ? ages.getOrDefault(volume, "")
+                            : "");
             context.print((ages.isEmpty() ? listing : list.listing(VolumeRows.WITH_BACKUPS)).print(rows));
             VolumeCopies.printWarnings(context, listed);
         }

@@ -11,6 +11,7 @@ import io.stackctl.template.Value;
 import io.stackctl.text.ByteSizes;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** The output of {@code stackctl volume ls}, which has a row for each copy, and of {@code volume inspect}. */
 public final class VolumeRows {
@@ -62,14 +63,16 @@ public final class VolumeRows {
      * duplicates.
      */
     public static List<Value.Struct> of(
-            List<VolumeState> volumes, Filters filters, boolean oncePerVolume, Map<String, String> backupAges) {
+            List<VolumeState> volumes,
+            Filters filters,
+            boolean oncePerVolume,
+            BiFunction<String, VolumeState.Copy, String> backupAge) {
         return volumes.stream()
                 .sorted(NaturalOrder.by(VolumeState::name))
                 .flatMap(volume -> copies(volume).stream()
                         .filter(copy -> matches(volume, copy, filters))
                         .limit(oncePerVolume ? 1 : Long.MAX_VALUE)
-                        .map(copy ->
-                                row(volume, copy, copy.isCurrent() ? backupAges.getOrDefault(volume.name(), "") : "")))
+                        .map(copy -> row(volume, copy, backupAge.apply(volume.name(), copy))))
                 .toList();
     }
 

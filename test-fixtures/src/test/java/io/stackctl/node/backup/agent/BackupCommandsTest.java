@@ -262,6 +262,7 @@ class BackupCommandsTest {
         assertThatThrownBy(() -> dump(container, "echo half; echo why >&2; exit 3", leader))
                 .hasMessage("the dump command exited with code 3\nwhy");
         assertThatThrownBy(() -> dump(container, "true", leader)).hasMessageContaining("wrote nothing");
+        assertThatThrownBy(() -> dump(container, "false | gzip", leader)).hasMessageContaining("wrote nothing");
         dump(container, "echo rows; echo note >&2", leader);
         var out = new ByteArrayOutputStream();
         new Restic(repository).dump(leader.result.getSnapshot(), "/db.dump", out);
