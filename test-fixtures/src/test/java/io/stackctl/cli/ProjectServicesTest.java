@@ -296,4 +296,15 @@ class ProjectServicesTest {
         run(0, "service resume -d shop_web");
         run(0, "restart -d web");
     }
+
+    @Test
+    void startWarnsOfAStoppedDependency() {
+        run(0, UP);
+        run(0, "stop");
+
+        assertThat(run(0, "start web").err()).contains("stackctl start shop_db").doesNotContain("mail");
+
+        run(0, "start shop_db");
+        assertThat(run(0, "start web").err()).doesNotContain("WARNING");
+    }
 }

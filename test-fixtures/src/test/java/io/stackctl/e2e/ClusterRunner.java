@@ -90,6 +90,18 @@ record ClusterRunner(LabCluster cluster, Path directory, ClientShell shell) impl
         return shell.run(project, "'" + Member.STACKCTL + "' " + arguments);
     }
 
+    /** The client gets no engine, or every deploy would upload the test image, which the nodes already have. */
+    @Override
+    public String shellFunctions() {
+        return """
+                PRUNE=--prune FILE=-c SERVICE_LABEL=com.docker.swarm.service.name
+                tool() { DOCKER_HOST="unix://$PWD/no-engine" '%s' "$@"; }
+                up() { tool up --project --resolve-image never "$@" >&2; }
+                only() { echo "--service=$1"; }
+                config() { tool config --project "$@"; }
+                """.formatted(Member.STACKCTL);
+    }
+
     @Override
     public void reboot() {
         lab().hosts().forEach(Host::powerOff);

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -59,7 +60,7 @@ class ComposeParityTest {
         Files.createDirectories(RESULTS);
 
         var sides = new ArrayList<Runnable>();
-        for (var runner : startRunners(shapes)) {
+        for (var runner : startRunners(shapes, 3)) {
             var lives = new ArrayList<ProjectLife>();
             for (var shape : shapes) {
                 lives.add(new ProjectLife(runner, shape, RESULTS));
@@ -88,11 +89,29 @@ class ComposeParityTest {
                 .isEmpty();
     }
 
+    /** Runs each {@link CommandScenario} under both tools. {@code -Dparity.scenarios=restart,streams} selects some. */
+    @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void everydayCommandsBehaveAsUnderCompose() throws IOException {
+        var scenarios = CommandScenario.all().stream()
+                .filter(scenario -> selected("parity.scenarios", scenario.name()))
+                .toList();
+        assertThat(scenarios).isNotEmpty();
+        var problems = new ConcurrentLinkedQueue<String>();
+
+        inParallel(
+                startRunners(List.of(), 2),
+                runner -> inParallel(scenarios, scenario -> problems.addAll(scenario.run(runner))));
+
+        Files.write(Files.createDirectories(RESULTS).resolve("commands.txt"), problems);
+        assertThat(String.join("\n", problems)).isEmpty();
+    }
+
     private static boolean selected(String property, String name) {
         return List.of(System.getProperty(property, name).split(",")).contains(name);
     }
 
-    private List<ProjectRunner> startRunners(List<ProjectShape> shapes) throws IOException {
+    private List<ProjectRunner> startRunners(List<ProjectShape> shapes, int nodes) throws IOException {
         var runners = new ArrayList<ProjectRunner>();
         var builders = new ArrayList<Host>();
         if (selected("parity.sides", ComposeRunner.NAME)) {
@@ -105,7 +124,8 @@ class ComposeParityTest {
             var laptop = Lab.start(1);
             cleanups.push(laptop::close);
             builders.addAll(laptop.hosts());
-            var runner = ClusterRunner.on(Lab.start(3), laptop.hosts().getFirst(), root.resolve(ClusterRunner.NAME));
+            var runner =
+                    ClusterRunner.on(Lab.start(nodes), laptop.hosts().getFirst(), root.resolve(ClusterRunner.NAME));
             cleanups.push(runner.cluster()::close);
             cleanups.push(() -> runner.cluster().keepLogs(RESULTS.getFileName().toString()));
             runners.add(runner);

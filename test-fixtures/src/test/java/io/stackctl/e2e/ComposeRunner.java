@@ -66,6 +66,17 @@ record ComposeRunner(Lab lab, Path directory, ClientShell shell) implements Proj
     }
 
     @Override
+    public String shellFunctions() {
+        return """
+                PRUNE=--remove-orphans FILE=-f SERVICE_LABEL=com.docker.compose.service
+                tool() { docker compose "$@"; }
+                up() { tool up --detach --wait "$@" >&2; }
+                only() { echo "$1"; }
+                config() { tool "$@" config; }
+                """;
+    }
+
+    @Override
     public void reboot() {
         lab.hosts().forEach(Host::powerOff);
         lab.hosts().forEach(Host::powerOn);

@@ -14,5 +14,10 @@ class DeliberateDifferenceTest {
 
         assertThat(DeliberateDifference.ALL)
                 .allSatisfy(difference -> assertThat(manual).contains("\n| " + difference.topic() + " |"));
+        assertThat(CommandScenario.all().stream()
+                        .flatMap(scenario -> scenario.steps().stream())
+                        .flatMap(step -> step.topic().stream()))
+                .isNotEmpty()
+                .allSatisfy(topic -> assertThat(manual).contains("\n| " + topic + " |"));
     }
 }

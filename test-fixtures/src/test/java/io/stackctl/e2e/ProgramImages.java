@@ -59,6 +59,9 @@ final class ProgramImages {
 
     /** Imports the images that the shapes run into the {@code runners}, and those that they extend into the {@code builders}. */
     static void load(List<ProjectShape> shapes, List<Host> runners, List<Host> builders) {
+        if (shapes.isEmpty()) {
+            return;
+        }
         var packages = PackageLayer.with("postgresql", "nginx", "redis-server", "python3-psycopg2");
         for (var image : all()) {
             var hosts = Stream.concat(

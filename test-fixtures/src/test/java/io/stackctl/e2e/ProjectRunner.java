@@ -38,6 +38,9 @@ interface ProjectRunner {
     /** Runs the tool in the project's directory, with arguments in shell syntax. */
     CliRun command(Path project, String arguments);
 
+    /** Defines the shell functions and variables with which a {@link CommandScenario} uses this tool's spellings. */
+    String shellFunctions();
+
     /** Whether the tool has noticed that at most this many of the project's containers run. Compose asks the engine itself. */
     default boolean hasNoticedExits(Path project, int running) {
         return true;

@@ -67,4 +67,14 @@ public record ServiceState(
                 .map(prefix -> name().substring(prefix.length()))
                 .orElse(name());
     }
+
+    /** Returns the full names of the services in its {@code depends_on}. */
+    public List<String> dependencyNames() {
+        if (stackName.isEmpty() || spec.dependencies().isEmpty()) {
+            return List.of();
+        }
+        return spec.dependencies().get().on().keySet().stream()
+                .map(name -> stackName.get() + "_" + name)
+                .toList();
+    }
 }

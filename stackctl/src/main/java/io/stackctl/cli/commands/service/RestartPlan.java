@@ -138,11 +138,8 @@ final class RestartPlan {
         var queue = new ArrayDeque<>(List.of(name));
         while (!queue.isEmpty()) {
             ServiceState service = all.get(queue.remove());
-            if (service != null
-                    && reached.add(service.name())
-                    && service.spec().dependencies().isPresent()) {
-                String prefix = service.stackName().orElse("") + "_";
-                service.spec().dependencies().get().on().keySet().forEach(dependency -> queue.add(prefix + dependency));
+            if (service != null && reached.add(service.name())) {
+                queue.addAll(service.dependencyNames());
             }
         }
         return reached;

@@ -1,5 +1,8 @@
 package io.stackctl.cli.commands.stack;
 
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.OperationClient;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -7,8 +10,11 @@ import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,10 +64,36 @@ public final class StartCommand implements Callable<Integer>, ProjectCommand {
                             Operation.START,
                             fromProject ? names : LocalProject.stacksOrServices(context, client, names));
             OperationProgress.printResult(context, started, "Starting", "is already started");
+            warnOfStoppedDependencies(client, started);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }
             return OperationProgress.await(context, client, wait, OperationProgress.targets(started, "start"));
+        }
+    }
+
+    /** Compose would start them too. Here that could run a migration again, so the user decides. */
+    private void warnOfStoppedDependencies(ClusterClient client, OperationClient.OperationResult started)
+            throws ClusterException, InterruptedException {
+        var named = started.services().stream()
+                .filter(service -> service.stack().isEmpty())
+                .map(OperationClient.ServiceResult::name)
+                .toList();
+        if (named.isEmpty()) {
+            return;
+        }
+        var services = client.services(Optional.empty(), List.of()).services();
+        var needed = new HashSet<String>();
+        for (var service : services) {
+            if (named.contains(service.name()) && ProjectLifecycle.applies(service.spec())) {
+                needed.addAll(service.dependencyNames());
+            }
+        }
+        for (var service : services) {
+            if (needed.contains(service.name()) && service.service().stopped()) {
+                context.printNotice(
+                        "WARNING: a dependency is stopped; start it with: stackctl start " + service.name());
+            }
         }
     }
 }
