@@ -115,6 +115,19 @@ class ProjectImagesTest {
     }
 
     @Test
+    void strictImagesApplyOnlyAfterLocalImagesAreTaken() throws IOException {
+        addPlatform("amd64");
+        lookupFails("pull access denied");
+
+        var _ = run("diff --strict-images", PRIVATE);
+
+        assertThat(cluster.deploys)
+                .extracting(request -> request.getStrictImages())
+                .containsExactly(false, true);
+        assertThat(lastRequest()).contains("stackctl.internal/private/web");
+    }
+
+    @Test
     void aCopyIsUsedInTheNodesPlatformAndWithTheRegistrysReason() throws IOException {
         addPlatform("amd64");
         lookupFails("pull access denied; if the image is private, run docker login");
