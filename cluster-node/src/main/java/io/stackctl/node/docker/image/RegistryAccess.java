@@ -17,6 +17,7 @@ public final class RegistryAccess {
      */
     private static final List<String> AUTHENTICATION_PHRASES = List.of(
             "access denied",
+            "error from registry: denied",
             "access to the resource is denied",
             "no basic auth credentials",
             "unauthorized",

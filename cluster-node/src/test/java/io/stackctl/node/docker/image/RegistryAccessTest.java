@@ -14,6 +14,7 @@ class RegistryAccessTest {
     @ValueSource(
             strings = {
                 "denied: denied",
+                "error from registry: denied",
                 "Head \"https://registry.example/v2/app/manifests/1\": denied: denied",
                 "errors:\ndenied: requested access to the resource is denied\nunauthorized: authentication required\n",
                 "denied: Your authorization token has expired. Reauthenticate and try again.",

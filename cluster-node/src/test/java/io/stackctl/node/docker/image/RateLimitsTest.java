@@ -1,0 +1,24 @@
+package io.stackctl.node.docker.image;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.node.docker.RuntimeFailure;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RateLimitsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "toomanyrequests: slow down, true",
+        "error from registry: You have reached your unauthenticated pull rate limit., true",
+        "error from registry: Rate exceeded, true",
+        "manifest for team/rate-limiter:1 not found, false"
+    })
+    void rateLimitsAreRecognizedWithBothImageStores(String message, boolean limited) {
+        var failure = new RuntimeFailure(RuntimeFailure.Kind.BROKEN, message);
+
+        assertThat(new RateLimits(PullLimits.DEFAULT).recordFailure("app:1", Optional.empty(), failure))
+                .isEqualTo(limited);
+    }
+}
