@@ -5,8 +5,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.zip.ZipFile;
 
 /**
- * Puts RocksDB's native library for this machine beside the jars, by the name of its own, where {@code RocksLibrary} looks for it. Otherwise each
- * start of a daemon takes it out of there first, which is a tenth of the time until it serves.
+ * Extracts the native libraries of RocksDB and Netty, for {@code RocksLibrary} and {@code bin/stackd}. Otherwise the daemon extracts them to the
+ * temporary directory at each start, which is slower, and fails if that is mounted with {@code noexec}.
  *
  * <p>{@code java packaging/NativeLibraries.java x86_64|aarch64 JARS FOLDER}
  */
@@ -19,6 +19,13 @@ final class NativeLibraries {
         try (var jars = Files.newDirectoryStream(Path.of(arguments[1]), "rocksdbjni-*.jar")) {
             for (var jar : jars) {
                 take(jar, library, folder.resolve(jar.getFileName().toString().replace(".jar", ".so")));
+            }
+        }
+        var platform = arguments[0].equals("aarch64") ? "aarch_64" : "x86_64";
+        var epoll = "libnetty_transport_native_epoll_" + platform + ".so";
+        try (var jars = Files.newDirectoryStream(Path.of(arguments[1]), "netty-transport-native-epoll-*-" + platform + ".jar")) {
+            for (var jar : jars) {
+                take(jar, "META-INF/native/" + epoll, folder.resolve(epoll));
             }
         }
     }
