@@ -165,6 +165,7 @@ async function checkOverview() {
   await see('exit 1', card.locator('.reason'));
   await see(/Revision 2, deployed by .+: Add the payment provider/, card);
   await see('shop/api:2.0 -> shop/api:2.1', card);
+  await see('deploy-failed', card);
   await see('no suitable node', problem('reports_render'));
   await see(/fake: does not satisfy node.labels.gpu.+not set on the node/, problem('reports_render'));
   assert.equal(await page.locator('.problem .since time').count(), 2);
@@ -286,6 +287,7 @@ async function stackScenario() {
   await link('stackctl').click();
   await see('down', page.locator('.problem').first().and(problem('fake')));
   await see(/^since /, problem('fake'));
+  await see('stackctl node rm fake', problem('fake'));
   await photograph('node-down');
   await link('Nodes').click();
   await see('No usage from fake', region('Usage'));

@@ -29,7 +29,12 @@ public record Webhook(
     /** The format of the request body. */
     public enum Type {
         JSON,
-        SLACK;
+        SLACK,
+        DISCORD,
+        TEAMS,
+        NTFY,
+        /** Gets no notifications, but a periodic request while the cluster has a quorum. */
+        HEARTBEAT;
 
         public String text() {
             return name().toLowerCase(Locale.ROOT);

@@ -20,6 +20,9 @@ public final class NotificationQueue {
      * recorded either, so a later call finds it again.
      */
     public static Webhook updated(Webhook webhook, Problems problems, Instant now, Ids ids) {
+        if (webhook.type() == Webhook.Type.HEARTBEAT) {
+            return webhook;
+        }
         var open = new LinkedHashMap<String, ClusterProblem>();
         var queue = new ArrayList<>(webhook.queue());
         for (var problem : webhook.openProblems()) {

@@ -186,6 +186,10 @@ final class ReplicaProblems {
                 since = latest(since, task.status().at());
             }
         }
+        if (place.tasks().stream().anyMatch(this::isHandingOver)) {
+            // The old task served until its replacement was prepared, however long that took.
+            since = latest(since, current.status().at());
+        }
         if (isReportedHealthy(current)) {
             // The managers have withdrawn the task because of its node.
             since = latest(
@@ -197,6 +201,10 @@ final class ReplicaProblems {
         }
         boolean periodicRun = spec.restart().periodic() && current.attempts().consecutive() == 0;
         return periodicRun ? latest(since, current.notBefore()) : since;
+    }
+
+    private boolean isHandingOver(Task task) {
+        return !task.occupiesSlot() && isReportedHealthy(task) && !isOnDownNode(task);
     }
 
     /** The slots of a global service also depend on the nodes. */

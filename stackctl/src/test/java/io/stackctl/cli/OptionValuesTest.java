@@ -80,7 +80,7 @@ class OptionValuesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            notify add --type email pager                          | must be one of json, slack
+            notify add --type email pager                          | must be one of json, slack, discord, teams, ntfy, heartbeat
             service create --replicas 2147483648 web:1             | must be at most 2147483647
             service create --replicas 99999999999999999999 web:1   | must be at most 2147483647
             service create --limit-pids 9223372036854775808 web:1  | must be at most 999999999999999999

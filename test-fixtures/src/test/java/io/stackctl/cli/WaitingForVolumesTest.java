@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.commands.doctor.Finding;
+import io.stackctl.cli.commands.doctor.ProblemFindings;
 import io.stackctl.cli.commands.doctor.VolumeChecks;
 import io.stackctl.node.agent.ProcessCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -111,7 +113,13 @@ class WaitingForVolumesTest {
 
     private List<Finding> findings(boolean failover) throws Exception {
         try (var client = ClusterClient.over(cluster.channel())) {
-            return VolumeChecks.of(client.tasks(Optional.empty(), List.of()), Optional.of(failover));
+            var findings =
+                    new ArrayList<>(VolumeChecks.of(client.tasks(Optional.empty(), List.of()), Optional.of(failover)));
+            client.webhooks().problems().orElseThrow().stream()
+                    .map(ProblemFindings::of)
+                    .filter(finding -> finding.check().equals("volumes"))
+                    .forEach(findings::add);
+            return findings;
         }
     }
 }

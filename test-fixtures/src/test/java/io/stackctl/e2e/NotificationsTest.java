@@ -49,6 +49,15 @@ class NotificationsTest {
 
             first.killDaemon();
             receiver.await("firing " + problem);
+            for (var manager : List.of(second, third)) {
+                assertThat(manager.query("doctor").output()).containsPattern("(?m)^fail +node .* down since ");
+            }
+            byte[] heartbeatUrl = receiver.url("/ping/" + WebhookReceiver.TOKEN).getBytes(StandardCharsets.UTF_8);
+            assertThat(second.query(heartbeatUrl, "notify", "add", "--type", "heartbeat", "alive", "-")
+                            .code())
+                    .isZero();
+            Await.until("a heartbeat arrives", LIMIT, () -> !receiver.others.isEmpty());
+            assertThat(second.query("notify", "rm", "alive").code()).isZero();
             first.restartDaemon();
             receiver.await("resolved " + problem);
             awaitDelivered(second);

@@ -44,6 +44,7 @@ final class OperatorScenario {
                 new AssignmentsComplete(),
                 new EventuallyConverges(),
                 new WaitsEnd(),
+                new OutagesAreReported(thorough),
                 new WaitsHaveReasons(),
                 new SurvivorsWriteNothing(),
                 new PlacedTogether()));

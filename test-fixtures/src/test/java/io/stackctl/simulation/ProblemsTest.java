@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
@@ -151,6 +155,7 @@ class ProblemsTest {
         put(SpecBuilder.service("loop").image("crashing:1").replicas(2).build());
         world.settle(Duration.ofMinutes(20));
         assertThat(sent("crash-loop")).containsExactly("firing loop");
+        assertThat(sent("service-down")).doesNotContain("resolved loop");
 
         put(SpecBuilder.service("loop").image("good:2").replicas(2).build());
         world.settle(Duration.ofSeconds(40));
@@ -171,6 +176,79 @@ class ProblemsTest {
         world.settle(Duration.ofMinutes(2));
         assertThat(sent("job-failed")).containsExactly("firing backup", "resolved backup");
         assertThat(webhook.queue()).hasSize(2);
+    }
+
+    @Test
+    void aServiceWithoutANodeIsReportedOnceAcrossALeaderChange() {
+
+        put(SpecBuilder.service("agent").image("good:1").mode(new Mode.Global()).build());
+        world.settle(Duration.ofHours(1));
+        setAvailability(Node.Availability.DRAIN);
+        world.settle(Duration.ofSeconds(1));
+        put(SpecBuilder.service("web").image("good:1").replicas(2).build());
+        world.settle(Duration.ofSeconds(30));
+        assertThat(sent("service-down")).isEmpty();
+
+        world.settle(Duration.ofMinutes(1));
+        assertThat(sent("service-down")).containsExactlyInAnyOrder("firing web", "firing agent");
+        world.leader.change();
+        world.settle(Duration.ofMinutes(30));
+        setAvailability(Node.Availability.ACTIVE);
+        world.settle(Duration.ofSeconds(30));
+        assertThat(sent("service-down")).hasSize(2);
+
+        world.settle(Duration.ofMinutes(1));
+        assertThat(sent("service-down")).hasSize(4).contains("resolved web", "resolved agent");
+        assertThat(sent("service-degraded")).isEmpty();
+    }
+
+    @Test
+    void aScheduledRunWithoutANodeIsReported() {
+        put(job("batch:1"));
+        setAvailability(Node.Availability.DRAIN);
+        world.settle(Duration.ofMinutes(4));
+        assertThat(sent("service-down")).containsExactly("firing backup");
+    }
+
+    @Test
+    void updatingOrMovingOldTasksRaisesNoAlarm() {
+        steps.deploy("web good:1 replicas=3");
+        world.settle(Duration.ofHours(1));
+        steps.deploy("web good:2 replicas=3");
+        world.settle(Duration.ofHours(1));
+        // The old tasks keep serving while their replacements find no node.
+        setAvailability(Node.Availability.DRAIN);
+        world.settle(Duration.ofHours(1));
+        steps.accepted(new OperatorCommand.Drain(0, false));
+        scenario.finish();
+        assertThat(webhook.queue()).isEmpty();
+    }
+
+    @Test
+    void anUnhealthyReplicaIsReportedWithoutTheOutputOfItsCheck() {
+        steps.deploy("web good:1");
+        Task task = world.tasks().getFirst();
+        var status = new Status(
+                Phase.RUNNING,
+                world.now,
+                "started",
+                Optional.of(new TaskError.Unhealthy("password=hunter2").text()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(world.now),
+                List.of());
+        var state = world.state.with(new Change.PutTask(task.reporting(status)));
+
+        assertThat(Problems.of(state, world.now.plusSeconds(60)).active())
+                .map(problem -> problem.kind().label() + " " + problem.message())
+                .containsExactly("service-degraded 1 of 2 tasks available: task "
+                        + task.slot().suffix() + ": unhealthy");
+    }
+
+    private void setAvailability(Node.Availability availability) {
+        world.state
+                .nodes()
+                .forEach(node -> world.leader.request(new Change.PutNode(node.with(availability, world.now))));
     }
 
     private static ServiceSpec job(String image) {

@@ -1,7 +1,9 @@
 package io.stackctl.node.metrics;
 
 import io.prometheus.metrics.model.snapshots.Labels;
+import io.stackctl.problem.Problem;
 import java.util.HashMap;
+import java.util.List;
 
 /** A manager's metrics. The leader also reports the cluster-wide metrics. */
 final class ManagerMetrics {
@@ -30,7 +32,22 @@ final class ManagerMetrics {
                     .forEach((key, count) -> events.put(Labels.of("type", key.type(), "action", key.action()), count));
             metrics.counters("events", "Number of cluster events, as shown by `stackctl events`.", events);
             ClusterMetrics.add(manager.state(), metrics);
+            addProblems(manager.problems().get().active(), metrics);
         }
+    }
+
+    private static void addProblems(List<Problem> problems, MetricsBuilder metrics) {
+        var series = new HashMap<Labels, Long>();
+        for (Problem problem : problems) {
+            series.put(
+                    Labels.of("kind", problem.kind().label(), "key", problem.key())
+                            .add("severity", problem.severity().label())
+                            .add("subject", problem.subject())
+                            .add("stack", problem.stack()),
+                    1L);
+        }
+        metrics.gauges("problem", "1 for each problem of the cluster.", series)
+                .gauge("problems", "Number of problems of the cluster.", problems.size());
     }
 
     private static void addQuarantinesAndErrors(ManagerMetricsSnapshot manager, MetricsBuilder metrics) {

@@ -2,8 +2,10 @@ package io.stackctl.node.metrics;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Quarantine;
+import io.stackctl.problem.Problems;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * A snapshot of a manager's metrics.
@@ -16,6 +18,7 @@ import java.util.Map;
  * @param iterationTimes the duration of each control loop iteration
  * @param writeTimes the time until a quorum had each transaction on disk
  * @param bugs how many internal errors this manager has caught without stopping
+ * @param problems called only for a scrape of the leader
  */
 public record ManagerMetricsSnapshot(
         ClusterState state,
@@ -28,7 +31,8 @@ public record ManagerMetricsSnapshot(
         DurationHistogram.Snapshot writeTimes,
         List<Quarantine> quarantines,
         Map<Activity, Long> bugs,
-        boolean safeMode) {
+        boolean safeMode,
+        Supplier<Problems> problems) {
     public ManagerMetricsSnapshot {
         events = Map.copyOf(events);
         quarantines = List.copyOf(quarantines);

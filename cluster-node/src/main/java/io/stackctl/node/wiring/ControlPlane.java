@@ -36,6 +36,7 @@ import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.SafeMode;
 import io.stackctl.node.control.loop.TickSource;
 import io.stackctl.node.control.notify.Notifier;
+import io.stackctl.node.control.notify.ProblemMonitor;
 import io.stackctl.node.control.notify.WebhookService;
 import io.stackctl.node.control.oidc.TokenExchangeService;
 import io.stackctl.node.control.oidc.TrustRuleService;
@@ -104,6 +105,7 @@ public final class ControlPlane implements AutoCloseable {
     private final RenewalService renewals;
     private final TrustRuleService trustRules;
     private final TokenExchangeService tokens;
+    private final ProblemMonitor problems;
     private final WebhookService webhooks;
     private final Notifier notifier;
     private final Forwarding forwarding;
@@ -181,8 +183,9 @@ public final class ControlPlane implements AutoCloseable {
         this.connectivity = new ConnectivityService(publisher::state, agents.connectivityCheck(), agents.hostSurvey());
         this.freshness = new Freshness(peers.quorum());
         var elected = new ElectedLeader(self, leader::node, peers.channels(), ElectedLeader.Pause.REAL);
-        this.webhooks = new WebhookService(publisher, loop);
-        this.notifier = new Notifier(publisher::state, loop);
+        this.problems = new ProblemMonitor(publisher::state, loop);
+        this.webhooks = new WebhookService(publisher, loop, problems);
+        this.notifier = new Notifier(publisher::state, loop, problems);
         this.trustRules = new TrustRuleService(publisher, loop);
         this.tokens = new TokenExchangeService(publisher, loop, elected, certificates, InstantSource.system());
         this.images = imageDirectory.map(
@@ -346,7 +349,8 @@ public final class ControlPlane implements AutoCloseable {
                 loop.writeTimes(),
                 loop.quarantines().forClients(state).values().toList(),
                 loop.quarantines().bugCounts(),
-                loop.inSafeMode());
+                loop.inSafeMode(),
+                problems::current);
     }
 
     /** Initializes a new cluster in this empty store, with this node as its first manager. */

@@ -9,6 +9,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.Trust;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.FakeRuntime;
@@ -18,6 +19,7 @@ import io.stackctl.node.control.ContainedBugs;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.InitializeCluster;
+import io.stackctl.node.metrics.ManagerMetricsSnapshot;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Caller;
@@ -151,6 +153,18 @@ public final class ProcessCluster implements AutoCloseable {
     public void loseLead() {
         store.follow();
         store.lead();
+    }
+
+    /** Simulates another leader whose clock is ahead, which advances the cluster's time. */
+    public void skipTime(Duration time) {
+        store.follow();
+        store.applyFromElsewhere(
+                new Transaction(state().revision(), state().at().plus(time), "time passes", List.of(), List.of()));
+        store.lead();
+    }
+
+    public ManagerMetricsSnapshot metrics() {
+        return manager.metrics();
     }
 
     /** A new channel to the manager; the caller closes it. */

@@ -9,13 +9,16 @@ import io.stackctl.wire.proto.WebhookTypeMessage;
 
 /** Converts webhooks to and from messages. */
 public final class WebhookCodec {
+    private static final int EXTENDED_TYPE_FORMAT = 9;
+
     private WebhookCodec() {}
 
     public static WebhookMessage toMessage(Webhook webhook) {
         var deliveries = webhook.deliveries();
         var message = WebhookMessage.newBuilder()
                 .setName(webhook.name())
-                .setType(toMessage(webhook.type()))
+                .setType(basicType(webhook.type()))
+                .setExtendedType(extendedType(webhook.type()))
                 .setSealedUrl(Scalars.toMessage(webhook.sealedUrl()))
                 .setError(deliveries.error())
                 .setFailures(deliveries.failures())
@@ -31,10 +34,27 @@ public final class WebhookCodec {
         return message.build();
     }
 
-    public static WebhookTypeMessage toMessage(Webhook.Type type) {
+    /** The closest type that 1.0.0 knows. */
+    public static WebhookTypeMessage basicType(Webhook.Type type) {
+        return type == Webhook.Type.SLACK
+                ? WebhookTypeMessage.WEBHOOK_TYPE_SLACK
+                : WebhookTypeMessage.WEBHOOK_TYPE_JSON;
+    }
+
+    /** The first log format that stores the type. */
+    public static int firstFormat(Webhook.Type type) {
+        return extendedType(type) == WebhookTypeMessage.WEBHOOK_TYPE_UNSPECIFIED
+                ? Webhook.FORMAT
+                : EXTENDED_TYPE_FORMAT;
+    }
+
+    public static WebhookTypeMessage extendedType(Webhook.Type type) {
         return switch (type) {
-            case JSON -> WebhookTypeMessage.WEBHOOK_TYPE_JSON;
-            case SLACK -> WebhookTypeMessage.WEBHOOK_TYPE_SLACK;
+            case JSON, SLACK -> WebhookTypeMessage.WEBHOOK_TYPE_UNSPECIFIED;
+            case DISCORD -> WebhookTypeMessage.WEBHOOK_TYPE_DISCORD;
+            case TEAMS -> WebhookTypeMessage.WEBHOOK_TYPE_TEAMS;
+            case NTFY -> WebhookTypeMessage.WEBHOOK_TYPE_NTFY;
+            case HEARTBEAT -> WebhookTypeMessage.WEBHOOK_TYPE_HEARTBEAT;
         };
     }
 
@@ -52,7 +72,7 @@ public final class WebhookCodec {
     public static Webhook read(WebhookMessage message) throws DecodeException {
         return new Webhook(
                 message.getName(),
-                type(message.getType()),
+                type(message.getType(), message.getExtendedType()),
                 Scalars.fromMessage(message.getSealedUrl()),
                 Decoding.each(message.getOpenList(), WebhookCodec::problem),
                 Decoding.each(message.getQueueList(), WebhookCodec::notification),
@@ -64,10 +84,14 @@ public final class WebhookCodec {
                         message.getDropped()));
     }
 
-    public static Webhook.Type type(WebhookTypeMessage type) throws DecodeException {
-        return switch (type) {
+    public static Webhook.Type type(WebhookTypeMessage basic, WebhookTypeMessage extended) throws DecodeException {
+        return switch (extended == WebhookTypeMessage.WEBHOOK_TYPE_UNSPECIFIED ? basic : extended) {
             case WEBHOOK_TYPE_JSON -> Webhook.Type.JSON;
             case WEBHOOK_TYPE_SLACK -> Webhook.Type.SLACK;
+            case WEBHOOK_TYPE_DISCORD -> Webhook.Type.DISCORD;
+            case WEBHOOK_TYPE_TEAMS -> Webhook.Type.TEAMS;
+            case WEBHOOK_TYPE_NTFY -> Webhook.Type.NTFY;
+            case WEBHOOK_TYPE_HEARTBEAT -> Webhook.Type.HEARTBEAT;
             case WEBHOOK_TYPE_UNSPECIFIED, UNRECOGNIZED -> throw new DecodeException("a webhook has an unknown type");
         };
     }

@@ -5,8 +5,11 @@ import io.stackctl.cli.client.call.Calls;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.cluster.Webhook;
+import io.stackctl.problem.Problem;
+import io.stackctl.wire.ProblemCodec;
 import io.stackctl.wire.WebhookCodec;
 import io.stackctl.wire.proto.AddWebhookRequest;
+import io.stackctl.wire.proto.ListProblemsRequest;
 import io.stackctl.wire.proto.ListWebhooksRequest;
 import io.stackctl.wire.proto.RemoveContentsRequest;
 import io.stackctl.wire.proto.RemovedContentMessage;
@@ -14,10 +17,11 @@ import io.stackctl.wire.proto.TestWebhookRequest;
 import io.stackctl.wire.proto.WebhooksGrpc;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** Adds, lists, removes and tests webhooks. Calls behave as in {@link ClusterClient}. */
+/** Lists problems, and adds, lists, removes and tests webhooks. Calls behave as in {@link ClusterClient}. */
 public final class WebhookClient {
     private final Channel channel;
 
@@ -29,10 +33,24 @@ public final class WebhookClient {
         var request = AddWebhookRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .setName(name)
-                .setType(WebhookCodec.toMessage(type))
+                .setType(WebhookCodec.basicType(type))
+                .setExtendedType(WebhookCodec.extendedType(type))
                 .setUrl(url)
                 .build();
         Calls.withRetries(() -> stub().addWebhook(request));
+    }
+
+    /** The problems that the caller may see, or empty if the managers are too old to list them. */
+    public Optional<List<Problem>> problems() throws ClusterException, InterruptedException {
+        try {
+            return Optional.of(Calls.withRetries(
+                    () -> ProblemCodec.read(stub().listProblems(ListProblemsRequest.getDefaultInstance()))));
+        } catch (ClusterException failure) {
+            if (failure.reason() != ClusterException.Reason.UNSUPPORTED) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
     }
 
     /** The webhooks, without their URLs. */

@@ -68,6 +68,7 @@ final class CallRules {
                 view(ControlGrpc.getListSecretsMethod()),
                 view(ControlGrpc.getListConfigsMethod()),
                 view(VolumesGrpc.getListVolumesMethod()),
+                view(WebhooksGrpc.getListProblemsMethod()),
                 view(EventsGrpc.getWatchMethod()),
                 view(ControlGrpc.getListServicesMethod(), (request, _) -> optionalStack(request.getStack())),
                 view(ControlGrpc.getListTasksMethod(), (request, _) -> optionalStack(request.getStack())),

@@ -25,11 +25,16 @@ public final class ReadRouter {
     /** Served by the leader, because only the leader knows whether the other managers are reachable. */
     private static final String LIST_NODES = ControlGrpc.getListNodesMethod().getFullMethodName();
 
+    /** Served by the leader, because problems are timed with its clock. */
+    private static final String LIST_PROBLEMS =
+            WebhooksGrpc.getListProblemsMethod().getFullMethodName();
+
     private static final SortedSet<String> READ_METHODS = new TreeSet<>(List.of(
             ControlGrpc.getListStacksMethod().getFullMethodName(),
             ControlGrpc.getListServicesMethod().getFullMethodName(),
             ControlGrpc.getListTasksMethod().getFullMethodName(),
             LIST_NODES,
+            LIST_PROBLEMS,
             ControlGrpc.getDescribeStackMethod().getFullMethodName(),
             ControlGrpc.getDescribeRevisionMethod().getFullMethodName(),
             ControlGrpc.getAwaitRevisionMethod().getFullMethodName(),
@@ -91,7 +96,7 @@ public final class ReadRouter {
             return new ReadRoute.OnLeader();
         }
         if (freshness.await(LeaderLimits.LEADER_TIMEOUT)) {
-            return method.equals(LIST_NODES) || needsLeaderOnlyQuarantines(method)
+            return method.equals(LIST_NODES) || method.equals(LIST_PROBLEMS) || needsLeaderOnlyQuarantines(method)
                     ? new ReadRoute.OnLeader()
                     : new ReadRoute.Local(new Metadata());
         }

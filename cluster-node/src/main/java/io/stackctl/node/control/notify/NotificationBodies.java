@@ -5,57 +5,72 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Renders a notification as the body of a webhook's HTTP request. */
-final class NotificationBodies {
+record NotificationBodies(String webhook, String cluster, Webhook.Notification notification) {
     /** The kind of the notification that {@code notify test} sends. */
     static final String TEST = "test";
 
     private static final String ZERO_WIDTH_SPACE = Character.toString(0x200b);
 
-    private NotificationBodies() {}
-
-    static String of(Webhook webhook, String cluster, Webhook.Notification notification) {
+    ObjectNode json() {
         var problem = notification.problem();
-        var body = JsonNodeFactory.instance.objectNode();
-        return (switch (webhook.type()) {
-                    case JSON ->
-                        body.put("id", notification.id())
-                                .put(
-                                        "status",
-                                        problem.kind().equals(TEST)
-                                                ? TEST
-                                                : notification.resolved() ? "resolved" : "firing")
-                                .put("kind", problem.kind())
-                                .put("key", problem.key())
-                                .put("subject", problem.subject())
-                                .put("stack", problem.stack())
-                                .put("message", problem.message())
-                                .put("text", text(webhook, notification, UnaryOperator.identity()))
-                                .put(
-                                        "time",
-                                        notification
-                                                .at()
-                                                .truncatedTo(ChronoUnit.SECONDS)
-                                                .toString())
-                                .put("cluster", cluster)
-                                .put("webhook", webhook.name());
-                    case SLACK ->
-                        body.put("text", text(webhook, notification, NotificationBodies::slackLiteral))
-                                .put("unfurl_links", false)
-                                .put("unfurl_media", false);
-                })
-                .toString();
+        String status = notification.resolved() ? "resolved" : "firing";
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("id", notification.id())
+                .put("status", problem.kind().equals(TEST) ? TEST : status)
+                .put("kind", problem.kind())
+                .put("key", problem.key())
+                .put("subject", problem.subject())
+                .put("stack", problem.stack())
+                .put("message", problem.message())
+                .put("text", plainText())
+                .put("time", notification.at().truncatedTo(ChronoUnit.SECONDS).toString())
+                .put("cluster", cluster)
+                .put("webhook", webhook);
+    }
+
+    ObjectNode slack() {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("text", text(NotificationBodies::slackLiteral))
+                .put("unfurl_links", false)
+                .put("unfurl_media", false);
+    }
+
+    ObjectNode discord() {
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("content", text(NotificationBodies::codeSpan));
+        body.putObject("allowed_mentions").putArray("parse");
+        return body;
+    }
+
+    /** Adds a card to the JSON form, because a custom workflow with the same kind of URL may read that form's fields. */
+    ObjectNode teams() {
+        ObjectNode body = json().put("type", "message");
+        ObjectNode attachment =
+                body.putArray("attachments").addObject().put("contentType", "application/vnd.microsoft.card.adaptive");
+        ObjectNode card =
+                attachment.putObject("content").put("type", "AdaptiveCard").put("version", "1.2");
+        // Unlike a TextBlock, a TextRun is not parsed as Markdown.
+        ObjectNode paragraph = card.putArray("body").addObject().put("type", "RichTextBlock");
+        paragraph.putArray("inlines").addObject().put("type", "TextRun").put("text", plainText());
+        return body;
+    }
+
+    String plainText() {
+        return text(UnaryOperator.identity());
     }
 
     /** For example, {@code [prod] Node down: w1: no session with its daemon}. */
-    private static String text(Webhook webhook, Webhook.Notification notification, UnaryOperator<String> literal) {
+    private String text(UnaryOperator<String> literal) {
         var problem = notification.problem();
         var kind = problem.kind().replace('-', ' ');
         var title = notification.resolved()
                 ? "Resolved: " + kind
                 : kind.substring(0, 1).toUpperCase(Locale.ROOT) + kind.substring(1);
-        return "[" + literal.apply(webhook.name()) + "] " + title + ": " + literal.apply(problem.subject())
+        return "[" + literal.apply(webhook) + "] " + title + ": " + literal.apply(problem.subject())
                 + (problem.message().isEmpty()
                         ? ""
                         : (notification.resolved() ? "; was: " : ": ") + literal.apply(problem.message()));
@@ -67,12 +82,15 @@ final class NotificationBodies {
      * prevents.
      */
     private static String slackLiteral(String line) {
+        return codeSpan(line.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("@", "@" + ZERO_WIDTH_SPACE));
+    }
+
+    private static String codeSpan(String line) {
         return "`"
-                + line.replace("&", "&amp;")
-                        .replace("<", "&lt;")
-                        .replace(">", "&gt;")
-                        .replace('`', '\'')
-                        .replace("@", "@" + ZERO_WIDTH_SPACE)
+                + line.replace('`', '\'')
                         // In some Markdown dialects, a backslash would escape the closing backtick.
                         .replaceFirst("\\\\$", "\\\\ ")
                 + "`";

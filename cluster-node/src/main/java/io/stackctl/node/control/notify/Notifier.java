@@ -9,9 +9,9 @@ import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.problem.NotificationQueue;
-import io.stackctl.problem.Problems;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * A notification is committed to the Raft log before it is posted, and removed from the queue after the receiver has
  * accepted it. It is therefore repeated only if the leader is lost between the post and that removal.
  */
-/** On the leader, queues a notification for each problem that begins or ends, and delivers the queues. */
+/** On the leader, queues a notification for each problem that begins or ends, delivers the queues, and sends heartbeats. */
 public final class Notifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
@@ -36,6 +36,7 @@ public final class Notifier implements AutoCloseable {
 
     private final Supplier<ClusterState> state;
     private final ControlLoop loop;
+    private final ProblemMonitor monitor;
     private final NotifyLimits limits;
     private final WebhookSender sender;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -46,11 +47,12 @@ public final class Notifier implements AutoCloseable {
 
     private volatile String lastBug = "";
 
-    public Notifier(Supplier<ClusterState> state, ControlLoop loop) {
-        this(state, loop, NotifyLimits.DEFAULT);
+    public Notifier(Supplier<ClusterState> state, ControlLoop loop, ProblemMonitor monitor) {
+        this(state, loop, monitor, NotifyLimits.DEFAULT);
     }
 
-    Notifier(Supplier<ClusterState> state, ControlLoop loop, NotifyLimits limits) {
+    Notifier(Supplier<ClusterState> state, ControlLoop loop, ProblemMonitor monitor, NotifyLimits limits) {
+        this.monitor = monitor;
         this.state = state;
         this.loop = loop;
         this.limits = limits;
@@ -76,13 +78,13 @@ public final class Notifier implements AutoCloseable {
 
     /** Returns the pause before the next poll. */
     private Duration poll() {
-        var now = loop.leaderTime();
+
         var current = state.get();
-        if (now.isEmpty() || current.webhooks().isEmpty()) {
+        if (loop.leaderTime().isEmpty() || current.webhooks().isEmpty()) {
             return limits.pollInterval();
         }
         long startedAt = System.nanoTime();
-        var problems = Problems.of(current, now.get());
+        var problems = monitor.current();
         long pause = Math.min(
                 (System.nanoTime() - startedAt) * POLL_INTERVAL_FACTOR,
                 limits.pollInterval().toNanos() * 10);
@@ -95,27 +97,79 @@ public final class Notifier implements AutoCloseable {
         }
         deliveries.values().removeIf(delivery -> !delivery.isAlive());
         for (var webhook : state.get().webhooks()) {
-            if (!webhook.queue().isEmpty()) {
+            if (isHeartbeat(webhook) || !webhook.queue().isEmpty()) {
                 deliveries.computeIfAbsent(
                         webhook.name(),
-                        name -> Thread.ofVirtual()
+                        _ -> Thread.ofVirtual()
                                 .name("webhook")
-                                .start(() -> Bug.catching(() -> deliver(name)).ifPresent(this::report)));
+                                .start(() -> Bug.catching(() -> serve(webhook)).ifPresent(this::report)));
             }
         }
         return Duration.ofNanos(Math.max(pause, limits.pollInterval().toNanos()));
     }
 
-    /** Delivers a webhook's notifications in order, until its queue is empty or this manager no longer leads. */
-    private void deliver(String name) {
+    private static boolean isHeartbeat(Webhook webhook) {
+        return webhook.type() == Webhook.Type.HEARTBEAT;
+    }
+
+    private void serve(Webhook webhook) {
         try {
-            for (var next = firstQueued(name); next.isPresent() && loop.isLeader(); next = firstQueued(name)) {
-                if (!attemptDelivery(name, next.get())) {
-                    return;
-                }
+            if (isHeartbeat(webhook)) {
+                sendHeartbeat(webhook);
+            } else {
+                deliver(webhook.name());
             }
         } catch (InterruptedException _) {
             // The manager is stopping.
+        }
+    }
+
+    /** Sends one heartbeat, and waits until the next is due. */
+    private void sendHeartbeat(Webhook webhook) throws InterruptedException {
+        long startedAt = System.nanoTime();
+        String previousError = webhook.deliveries().error();
+        // The write comes first, because it proves that a quorum still accepts changes from this leader.
+        if (!recordHeartbeat(webhook, previousError) || !isConfigured(webhook)) {
+            return;
+        }
+        Optional<NotificationQueue.Failure> failure = sender.ping(state.get(), webhook);
+        String error = failure.map(NotificationQueue.Failure::reason).orElse("");
+        if (!error.equals(previousError)) {
+            failure.ifPresent(_ -> LOG.warn("cannot send a heartbeat to webhook {}: {}", webhook.name(), error));
+            var _ = recordHeartbeat(webhook, error);
+        }
+        while (System.nanoTime() - startedAt < limits.heartbeatInterval().toNanos() && isConfigured(webhook)) {
+            if (!sleep(limits.pollInterval())) {
+                return;
+            }
+        }
+    }
+
+    private boolean recordHeartbeat(Webhook webhook, String error) {
+        var result = new Webhook.Deliveries(Optional.of(Instant.now()), error, 0, 0);
+        var updated = new Webhook(webhook.name(), webhook.type(), webhook.sealedUrl(), List.of(), List.of(), result);
+        return commit(newId(), webhook.name(), (stored, _) -> isSame(stored, webhook) ? updated : stored);
+    }
+
+    private boolean isConfigured(Webhook webhook) {
+        return state.get()
+                .webhooks()
+                .get(webhook.name())
+                .filter(stored -> isSame(stored, webhook))
+                .isPresent();
+    }
+
+    /** False if one has replaced the other under the same name. */
+    private static boolean isSame(Webhook one, Webhook other) {
+        return one.type() == other.type() && one.sealedUrl().equals(other.sealedUrl());
+    }
+
+    /** Delivers a webhook's notifications in order, until its queue is empty or this manager no longer leads. */
+    private void deliver(String name) throws InterruptedException {
+        for (var next = firstQueued(name); next.isPresent() && loop.isLeader(); next = firstQueued(name)) {
+            if (!attemptDelivery(name, next.get())) {
+                return;
+            }
         }
     }
 

@@ -14,11 +14,20 @@ record NotifyLimits(Duration pollInterval, Duration postTimeout, Duration firstR
     static final NotifyLimits DEFAULT =
             new NotifyLimits(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofSeconds(5));
 
+    private static final int POLLS_PER_HEARTBEAT = 60;
+
+    /** How long a new leader may take to detect the quarantines and out-of-sync nodes of its predecessor. */
+    static final Duration REDISCOVERY_PERIOD = Duration.ofMinutes(1);
+
     static final int MAX_WEBHOOKS = 10;
     static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
 
     /** How long a stopping manager waits for requests in flight, whose notifications the next leader would repeat. */
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
+    Duration heartbeatInterval() {
+        return pollInterval.multipliedBy(POLLS_PER_HEARTBEAT);
+    }
 
     /** Returns the pause after the given number of failed attempts. */
     Duration retryDelay(int failures) {

@@ -1,5 +1,6 @@
 package io.stackctl.node.control.notify;
 
+import io.grpc.Context;
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
@@ -8,6 +9,8 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.plan.Planned;
+import io.stackctl.wire.WebhookCodec;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -23,10 +26,11 @@ final class WebhookRequests {
 
         @Override
         public Planned<Boolean> plan(ClusterState state, Context context) {
-            if (state.settings().format() < Webhook.FORMAT) {
+            if (state.settings().format() < WebhookCodec.firstFormat(webhook.type())) {
                 return refused(
                         RequestError.Kind.CONFLICT,
-                        "webhooks need a newer version on every manager; upgrade all managers first");
+                        webhook.type().text()
+                                + " webhooks need a newer version on every manager; upgrade all managers first");
             }
             if (state.webhooks().contains(webhook.name())) {
                 return refused(

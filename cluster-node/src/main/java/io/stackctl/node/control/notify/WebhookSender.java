@@ -29,11 +29,32 @@ final class WebhookSender {
     /** Makes one attempt. Returns empty if the receiver accepted the notification. */
     Optional<NotificationQueue.Failure> send(ClusterState state, Webhook webhook, Webhook.Notification notification)
             throws InterruptedException {
-        var url = new String(
-                vault(state).open(encryptionContext(webhook.name()), webhook.sealedUrl()), StandardCharsets.UTF_8);
-        var cluster = state.settings().id().map(ClusterId::value).orElse("");
-        return web.post(URI.create(url), NotificationBodies.of(webhook, cluster, notification))
-                .map(failed -> new NotificationQueue.Failure(failed.reason(), failed.temporary()));
+        URI url = decryptUrl(state, webhook);
+        var bodies = new NotificationBodies(
+                webhook.name(), state.settings().id().map(ClusterId::value).orElse(""), notification);
+        Optional<WebClient.Failed> result = switch (ReceiverTypes.of(webhook.type(), url)) {
+            case JSON -> web.post(url, bodies.json().toString());
+            case SLACK -> web.post(url, bodies.slack().toString());
+            case DISCORD -> web.post(url, bodies.discord().toString());
+            case TEAMS -> web.post(url, bodies.teams().toString());
+            case NTFY -> web.postText(url, bodies.plainText());
+            case HEARTBEAT -> web.ping(url);
+        };
+        return result.map(WebhookSender::failure);
+    }
+
+    /** Sends one heartbeat. Returns empty if the receiver accepted it. */
+    Optional<NotificationQueue.Failure> ping(ClusterState state, Webhook webhook) throws InterruptedException {
+        return web.ping(decryptUrl(state, webhook)).map(WebhookSender::failure);
+    }
+
+    private static NotificationQueue.Failure failure(WebClient.Failed failed) {
+        return new NotificationQueue.Failure(failed.reason(), failed.temporary());
+    }
+
+    private static URI decryptUrl(ClusterState state, Webhook webhook) {
+        byte[] url = vault(state).open(encryptionContext(webhook.name()), webhook.sealedUrl());
+        return URI.create(new String(url, StandardCharsets.UTF_8));
     }
 
     private static ContentVault vault(ClusterState state) {

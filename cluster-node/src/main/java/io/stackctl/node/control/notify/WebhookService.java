@@ -4,15 +4,20 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.ClusterProblem;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.trust.Principal;
+import io.stackctl.wire.ProblemCodec;
 import io.stackctl.wire.WebhookCodec;
 import io.stackctl.wire.proto.AddWebhookReply;
 import io.stackctl.wire.proto.AddWebhookRequest;
+import io.stackctl.wire.proto.ListProblemsReply;
+import io.stackctl.wire.proto.ListProblemsRequest;
 import io.stackctl.wire.proto.ListWebhooksReply;
 import io.stackctl.wire.proto.ListWebhooksRequest;
 import io.stackctl.wire.proto.RemoveContentsReply;
@@ -25,15 +30,24 @@ import io.stackctl.wire.web.WebhookUrl;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The gRPC endpoint that adds, lists, removes and tests webhooks. */
+/** The gRPC endpoint that lists problems, and adds, lists, removes and tests webhooks. */
 public final class WebhookService extends WebhooksGrpc.WebhooksImplBase {
     private final Publisher publisher;
     private final ControlLoop loop;
+    private final ProblemMonitor problems;
     private final WebhookSender sender = new WebhookSender(System.getenv(), NotifyLimits.DEFAULT.postTimeout());
 
-    public WebhookService(Publisher publisher, ControlLoop loop) {
+    public WebhookService(Publisher publisher, ControlLoop loop, ProblemMonitor problems) {
         this.publisher = publisher;
         this.loop = loop;
+        this.problems = problems;
+    }
+
+    @Override
+    public void listProblems(ListProblemsRequest request, StreamObserver<ListProblemsReply> observer) {
+        Grant grant = Principal.current().grant();
+        Replies.respond(
+                observer, () -> ProblemCodec.toMessage(problems.current().visibleTo(grant)));
     }
 
     @Override
@@ -47,7 +61,7 @@ public final class WebhookService extends WebhooksGrpc.WebhooksImplBase {
             }
             var webhook = Webhook.of(
                     name,
-                    WebhookCodec.type(request.getType()),
+                    WebhookCodec.type(request.getType(), request.getExtendedType()),
                     WebhookSender.encryptUrl(state, name, request.getUrl()));
             Replies.await(loop.submit(new WebhookRequests.Add(new RequestId(request.getRequestId()), webhook)));
             return AddWebhookReply.getDefaultInstance();

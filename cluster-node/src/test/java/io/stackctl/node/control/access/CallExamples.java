@@ -216,6 +216,7 @@ final class CallExamples {
                 empty(TrustRulesGrpc.getListTrustRulesMethod(), ADMIN),
                 empty(TrustRulesGrpc.getRemoveTrustRulesMethod(), ADMIN),
                 empty(WebhooksGrpc.getAddWebhookMethod(), ADMIN),
+                empty(WebhooksGrpc.getListProblemsMethod(), VIEW),
                 empty(WebhooksGrpc.getListWebhooksMethod(), ADMIN),
                 empty(WebhooksGrpc.getRemoveWebhooksMethod(), ADMIN),
                 empty(WebhooksGrpc.getTestWebhookMethod(), ADMIN),

@@ -2,7 +2,6 @@ package io.stackctl.node.control.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.Webhook;
 import java.time.Instant;
@@ -15,11 +14,11 @@ class NotificationBodiesTest {
 
     private static JsonNode body(Webhook.Type type, boolean resolved, String message) {
         var problem = new ClusterProblem("crash-loop", "crash-loop/s1", 0, "shop_web", "shop", message);
-        return JsonMapper.shared()
-                .readTree(NotificationBodies.of(
-                        Webhook.of("prod", type, Bytes.of(new byte[0])),
-                        "c1",
-                        new Webhook.Notification("n1", resolved, problem, Instant.parse("2030-01-01T03:00:00.5Z"))));
+        var bodies = new NotificationBodies(
+                "prod",
+                "c1",
+                new Webhook.Notification("n1", resolved, problem, Instant.parse("2030-01-01T03:00:00.5Z")));
+        return JsonMapper.shared().readTree((type == Webhook.Type.SLACK ? bodies.slack() : bodies.json()).toString());
     }
 
     @Test

@@ -21,8 +21,11 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.store.LogFormat;
 import io.stackctl.reconcile.Tick;
+import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.TransactionCodec;
+import io.stackctl.wire.WebhookCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -33,10 +36,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the notifier on an in-memory log, in a cluster whose only node is down. */
 class NotifierTest {
@@ -47,7 +52,7 @@ class NotifierTest {
             .with(new Node.NodeStatus(Node.State.DOWN, "no session with its daemon", "192.0.2.1"), Instant.EPOCH);
     private static final ClusterSettings SETTINGS = new ClusterSettings(
             Optional.of(new ClusterId("c1")),
-            Webhook.FORMAT,
+            LogFormat.HIGHEST,
             5,
             ClusterSettings.INITIAL.addressPools(),
             24,
@@ -66,7 +71,7 @@ class NotifierTest {
             () -> (_, _, _) -> new Tick(List.of(), Optional.empty()),
             fatal::complete);
     private final WebhookReceiver receiver = new WebhookReceiver();
-    private Notifier notifier = new Notifier(store::state, loop, QUICK);
+    private Notifier notifier = new Notifier(store::state, loop, new ProblemMonitor(store::state, loop), QUICK);
 
     NotifierTest() throws IOException {}
 
@@ -88,9 +93,13 @@ class NotifierTest {
     }
 
     private WebhookRequests.Add addition(String name, String url) {
+        return addition(name, Webhook.Type.JSON, url);
+    }
+
+    private WebhookRequests.Add addition(String name, Webhook.Type type, String url) {
         return new WebhookRequests.Add(
                 new RequestId("add-" + name),
-                Webhook.of(name, Webhook.Type.JSON, WebhookSender.encryptUrl(store.state(), name, url)));
+                Webhook.of(name, type, WebhookSender.encryptUrl(store.state(), name, url)));
     }
 
     private void add(String name, String url) throws Exception {
@@ -115,7 +124,7 @@ class NotifierTest {
         Await.until("the term ends", LIMIT, () -> !loop.isLeader());
         store.lead();
         assertThat(loop.awaitLeading(LIMIT)).isTrue();
-        notifier = new Notifier(store::state, loop, QUICK);
+        notifier = new Notifier(store::state, loop, new ProblemMonitor(store::state, loop), QUICK);
         notifier.start();
     }
 
@@ -190,5 +199,75 @@ class NotifierTest {
                 .contains("already exists");
         assertThat(addition("team", receiver.url()).plan(full, context).toString())
                 .contains("the limit of 10 webhooks");
+    }
+
+    private String firstBody(Webhook.Type type, String target) throws Exception {
+        Replies.await(loop.submit(addition("team", type, receiver.url(target))));
+        Await.until("a request arrives", LIMIT, () -> !receiver.others.isEmpty());
+        assertThat(receiver.others.getFirst().target()).isEqualTo(target);
+        return receiver.others.getFirst().body();
+    }
+
+    @Test
+    void aPastedDiscordUrlGetsContentThatMentionsNoOne() throws Exception {
+        var body = JsonMapper.shared().readTree(firstBody(Webhook.Type.JSON, "/api/webhooks/123456789012345678/a-B_c"));
+        assertThat(body.path("content").asString()).isEqualTo("[`team`] Node down: `n1`: `no session with its daemon`");
+        assertThat(body.at("/allowed_mentions/parse").toString()).isEqualTo("[]");
+    }
+
+    @Test
+    void aPastedTeamsUrlGetsACardBesideTheJsonFields() throws Exception {
+        var body = JsonMapper.shared()
+                .readTree(firstBody(
+                        Webhook.Type.JSON,
+                        "/workflows/3a5/triggers/manual/paths/invoke?sp=%2Ftriggers%2Fmanual%2Frun&sig=x"));
+        assertThat(body.at("/attachments/0/content/type").asString()).isEqualTo("AdaptiveCard");
+        assertThat(body.at("/attachments/0/content/body/0/inlines/0/text").asString())
+                .startsWith("[team] Node down: n1");
+        assertThat(body.path("key").asString()).isEqualTo("node-down/n1");
+    }
+
+    @Test
+    void ntfyGetsPlainText() throws Exception {
+        assertThat(firstBody(Webhook.Type.NTFY, "/alerts"))
+                .isEqualTo("[team] Node down: n1: no session with its daemon");
+    }
+
+    @Test
+    void aHeartbeatIsSentOnlyWhileTheLogAcceptsWrites() throws Exception {
+        assertThat(firstBody(Webhook.Type.HEARTBEAT, "/ping")).isEmpty();
+        receiver.status = 404;
+        await(webhook -> webhook.deliveries().error().equals("HTTP status 404"));
+
+        var refusals = new AtomicInteger();
+        store.refuse(_ -> refusals.incrementAndGet() > 0);
+        Await.until("writes fail", LIMIT, () -> refusals.get() > 2);
+        int sent = receiver.others.size();
+        int refused = refusals.get();
+        Await.until("further heartbeats are due", LIMIT, () -> refusals.get() > refused + 3);
+        assertThat(receiver.others)
+                .hasSize(sent)
+                .allMatch(request -> request.method().equals("GET"));
+
+        receiver.status = 200;
+        store.refuse(_ -> false);
+        changeLeader();
+        await(webhook ->
+                webhook.deliveries().error().isEmpty() && webhook.openProblems().isEmpty());
+    }
+
+    @Test
+    void aHeartbeatNeedsUpgradedManagersAndIsListedByOlderClients() throws Exception {
+        var addition = addition("alive", Webhook.Type.HEARTBEAT, receiver.url());
+        var mixed = store.state().with(new Change.PutSettings(SETTINGS.withFormat(Webhook.FORMAT)));
+        assertThat(addition.plan(mixed, new Request.Context(Instant.EPOCH, new RandomIds()))
+                        .toString())
+                .contains("upgrade all managers first");
+
+        var message = WebhookCodec.toMessage(addition.webhook());
+        assertThat(WebhookCodec.read(message)).isEqualTo(addition.webhook());
+        assertThat(WebhookCodec.read(FieldFormats.withoutNewerFields(message, Webhook.FORMAT))
+                        .type())
+                .isEqualTo(Webhook.Type.JSON);
     }
 }

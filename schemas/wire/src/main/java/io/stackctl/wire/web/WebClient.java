@@ -100,9 +100,37 @@ public final class WebClient {
      * quotes neither the response nor any part of the URL, because even the host name can be a credential.
      */
     public Optional<Failed> post(URI url, String json) throws InterruptedException {
+        return sendOnce(url, Optional.of(new Body("application/json", json)));
+    }
+
+    /** Like {@link #post}, with plain text. */
+    public Optional<Failed> postText(URI url, String text) throws InterruptedException {
+        return sendOnce(url, Optional.of(new Body("text/plain; charset=utf-8", text)));
+    }
+
+    /** Like {@link #post}, but makes a GET request. */
+    public Optional<Failed> ping(URI url) throws InterruptedException {
+        return sendOnce(url, Optional.empty());
+    }
+
+    private record Body(String contentType, String text) {
+        void post(HttpURLConnection connection) throws IOException {
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            connection.setRequestMethod("POST");
+            connection.setRequestProperty("Content-Type", contentType);
+            // In streaming mode, Java does not silently repeat a request whose response is lost.
+            connection.setFixedLengthStreamingMode(bytes.length);
+            connection.setDoOutput(true);
+            try (var out = connection.getOutputStream()) {
+                out.write(bytes);
+            }
+        }
+    }
+
+    private Optional<Failed> sendOnce(URI url, Optional<Body> body) throws InterruptedException {
         // A server can stretch its response beyond any read timeout. So send on a virtual thread, whose socket closes
         // when it is interrupted at the deadline.
-        var attempt = new FutureTask<>(() -> send(url, json.getBytes(StandardCharsets.UTF_8)));
+        var attempt = new FutureTask<>(() -> send(url, body));
         Thread.ofVirtual().name("post").start(attempt);
         try {
             return attempt.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -115,7 +143,7 @@ public final class WebClient {
         }
     }
 
-    private Optional<Failed> send(URI url, byte[] body) throws IOException {
+    private Optional<Failed> send(URI url, Optional<Body> body) throws IOException {
         Optional<HttpsProxy> proxy;
         try {
             proxy = HttpsProxy.of(environment, url);
@@ -125,8 +153,6 @@ public final class WebClient {
         var connection = open(url, Optional.empty(), proxy);
         try {
             connection.setInstanceFollowRedirects(false);
-            connection.setRequestMethod("POST");
-            connection.setRequestProperty("Content-Type", "application/json");
             connection.setRequestProperty("User-Agent", "stackctl");
             if (url.getUserInfo() != null) {
                 var credentials = url.getUserInfo().contains(":") ? url.getUserInfo() : url.getUserInfo() + ":";
@@ -134,11 +160,8 @@ public final class WebClient {
                         "Authorization",
                         "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)));
             }
-            // In streaming mode, Java does not silently repeat a request whose response is lost.
-            connection.setFixedLengthStreamingMode(body.length);
-            connection.setDoOutput(true);
-            try (var out = connection.getOutputStream()) {
-                out.write(body);
+            if (body.isPresent()) {
+                body.get().post(connection);
             }
             int status = connection.getResponseCode();
             return status / 100 == 2 ? Optional.empty() : Optional.of(statusFailure(status));

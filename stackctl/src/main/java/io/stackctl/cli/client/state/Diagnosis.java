@@ -1,9 +1,7 @@
 package io.stackctl.cli.client.state;
 
-import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.wire.DecodeException;
-import io.stackctl.wire.QuarantineCodec;
 import io.stackctl.wire.proto.DiagnoseReply;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,19 +24,18 @@ public record Diagnosis(
         long revision,
         List<Peer> peers,
         List<Clock> clocks,
-        List<Quarantine> quarantines,
+
         boolean safeMode,
         List<ForbiddenSetting> violations) {
 
-    /** Creates the diagnosis of a manager that has no quarantines and is not in safe mode. */
+    /** Creates the diagnosis of a manager that is not in safe mode. */
     public Diagnosis(String node, Instant now, long revision, List<Peer> peers, List<Clock> clocks) {
-        this(node, now, revision, peers, clocks, List.of(), false, List.of());
+        this(node, now, revision, peers, clocks, false, List.of());
     }
 
     public Diagnosis {
         peers = List.copyOf(peers);
         clocks = List.copyOf(clocks);
-        quarantines = List.copyOf(quarantines);
         violations = List.copyOf(violations);
     }
 
@@ -79,10 +76,7 @@ public record Diagnosis(
                     instant(peer.getRespondedAt()),
                     peer.hasReply() ? Optional.of(of(peer.getReply())) : Optional.empty()));
         }
-        var quarantines = new ArrayList<Quarantine>();
-        for (var quarantine : reply.getQuarantinesList()) {
-            quarantines.add(QuarantineCodec.fromMessage(quarantine));
-        }
+
         return new Diagnosis(
                 reply.getNodeId(),
                 instant(reply.getNow()),
@@ -92,7 +86,6 @@ public record Diagnosis(
                         .map(clock ->
                                 new Clock(clock.getNodeId(), instant(clock.getManager()), instant(clock.getNode())))
                         .toList(),
-                quarantines,
                 reply.getSafeMode(),
                 reply.getViolationsList().stream().map(ForbiddenSetting::decode).toList());
     }

@@ -10,6 +10,7 @@ import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Stack;
 import io.stackctl.inspect.Fields;
+import io.stackctl.problem.Problem;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import java.time.Instant;
@@ -26,6 +27,7 @@ final class ClusterSnapshot {
             List<Stack> stacks,
             Responses.Nodes members,
             BackupOverview backups,
+            List<Problem> problems,
             ProblemStartTimes problemStartTimes,
             Instant now) {
         problemStartTimes.nextSnapshot();
@@ -53,8 +55,22 @@ final class ClusterSnapshot {
                                         service, service.stackName().map(stacksByName::get)))))
                 .put("tasks", JsonValues.list(response.services().stream().flatMap(tasks::liveTasks)))
                 .put("volumeBackups", BackupFields.volumes(backups))
-                .put("backupProblems", BackupFields.problems(backups, now))
+                .put("backups", BackupFields.statuses(backups))
+                .put("problems", JsonValues.list(problems.stream().map(ClusterSnapshot::problem)))
                 .value());
+    }
+
+    private static Fields problem(Problem problem) {
+        return new Fields()
+                .put("key", Value.of(problem.key()))
+                .put("id", Value.of(problem.id()))
+                .put("kind", Value.of(problem.kind().label()))
+                .put("category", JsonValues.lowerCase(problem.kind().category()))
+                .put("severity", Value.of(problem.severity().label()))
+                .put("subject", Value.of(problem.subject()))
+                .put("stack", Value.of(problem.stack()))
+                .put("message", Value.of(problem.message()))
+                .put("remedy", Value.of(problem.remedy().text()));
     }
 
     /**
@@ -81,7 +97,6 @@ final class ClusterSnapshot {
                 .put("state", JsonValues.lowerCase(node.status().state()))
                 .put("availability", JsonValues.lowerCase(node.availability()))
                 .put("message", Value.of(OutOfSyncNodes.statusMessage(node)))
-                .put("outOfSync", Value.of(Lag.of(node) != Lag.NONE))
                 .put(
                         "conditions",
                         JsonValues.list(node.conditions().stream()

@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.dashboard;
 
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ListedProblems;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.BackupOverview;
@@ -8,6 +9,7 @@ import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Stack;
 import io.stackctl.inspect.Fields;
+import io.stackctl.problem.Problem;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import java.time.Duration;
@@ -131,7 +133,9 @@ final class ClusterWatch implements AutoCloseable {
 
     private String snapshot() throws ClusterException, InterruptedException {
         var members = queryOrFallback(client::nodes, new Responses.Nodes(List.of(), "", "", List.of(), List.of()));
-        return ClusterSnapshot.json(tasks, stacks, members, backups, problemStartTimes, clock.instant());
+        List<Problem> problems = queryOrFallback(client.webhooks()::problems, Optional.<List<Problem>>empty())
+                .orElseGet(() -> ListedProblems.of(stacks, tasks, backups, clock.instant()));
+        return ClusterSnapshot.json(tasks, stacks, members, backups, problems, problemStartTimes, clock.instant());
     }
 
     private interface Query<T> {

@@ -2,32 +2,22 @@ package io.stackctl.cli.commands.doctor;
 
 import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.client.state.NodeHosts;
-import io.stackctl.cluster.BackupStatus;
-import java.time.Instant;
+import io.stackctl.problem.Problem;
+import io.stackctl.problem.ProblemKind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds backups that failed or are overdue, restores that make no progress, and nodes without a suitable restic. */
+/** Confirms that backups work, and finds nodes without a suitable restic. */
 final class BackupChecks {
     private BackupChecks() {}
 
-    static List<Finding> of(BackupOverview backups, Instant now) {
-        var findings = new ArrayList<Finding>();
-        for (var status : backups.statuses()) {
-            status.problem(now).ifPresent(problem -> findings.add(Finding.fail("backups", problem, remedy(status))));
-        }
-        if (findings.isEmpty() && !backups.repositories().isEmpty()) {
-            findings.add(Finding.ok("backups", "no backup has failed or is overdue"));
-        }
-        backups.restores().stream()
-                .filter(BackupOverview.Restore::stalled)
-                .forEach(restore -> findings.add(Finding.fail(
-                        "restores",
-                        restore.text(),
-                        (restore.noBackup() ? "" : "correct the cause, and the restore continues; ")
-                                + "to start without the data, run stackctl backup restore --cancel "
-                                + restore.volume())));
-        return findings;
+    static List<Finding> passed(BackupOverview backups, List<Problem> problems) {
+        boolean failing = problems.stream()
+                .anyMatch(problem -> problem.kind().category() == ProblemKind.Category.BACKUP
+                        && problem.severity() == Problem.Severity.CRITICAL);
+        return failing || backups.repositories().isEmpty()
+                ? List.of()
+                : List.of(Finding.ok("backups", "no backup has failed or is overdue"));
     }
 
     /** Checks restic on every node, because a volume can be placed on any node. */
@@ -49,16 +39,5 @@ final class BackupChecks {
         return findings.isEmpty() && !hosts.isEmpty()
                 ? List.of(Finding.ok("restic", "0.14 or later on every node that responded"))
                 : findings;
-    }
-
-    private static String remedy(BackupStatus status) {
-        if (status.repository().isEmpty()) {
-            return "add a repository with stackctl backup repository add";
-        }
-        return ("correct the cause, then run stackctl backup "
-                        + (status.subject().kind() == BackupStatus.Kind.PRUNE
-                                ? "prune"
-                                : "now " + status.subject().name()))
-                .strip();
     }
 }

@@ -1,10 +1,10 @@
 package io.stackctl.cli.commands.doctor;
 
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.listing.OutOfSyncNodes;
-import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
+import io.stackctl.problem.Problem;
+import io.stackctl.problem.ProblemKind;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -15,8 +15,11 @@ import java.util.stream.Collectors;
 /** Checks the cluster as its managers report it. */
 public final class ClusterChecks {
     private final Responses.Nodes nodes;
+    private final List<Problem> problems;
 
-    public ClusterChecks(Responses.Nodes nodes) {
+    /** {@code problems} decides which checks have passed. {@link ProblemFindings} shows the others. */
+    public ClusterChecks(Responses.Nodes nodes, List<Problem> problems) {
+        this.problems = problems;
         this.nodes = nodes;
     }
 
@@ -42,10 +45,15 @@ public final class ClusterChecks {
     public List<Finding> run() {
         var findings = new ArrayList<Finding>();
         findings.add(quorum());
-        findings.addAll(downNodes());
-        findings.addAll(outOfSyncNodes());
+        if (hasNo(ProblemKind.NODE_DOWN)) {
+            findings.add(Finding.ok("nodes", "0 of " + nodes.nodes().size() + " nodes are down"));
+        }
         findings.addAll(engines());
-        findings.addAll(ConditionChecks.of(nodes.nodes()));
+        boolean allReport =
+                nodes.nodes().stream().allMatch(node -> node.description().maxLogFormat() >= NodeCondition.FORMAT);
+        if (allReport && hasNo(ProblemKind.NODE_CONDITION)) {
+            findings.add(Finding.ok("conditions", "no node reports a problem"));
+        }
         findings.add(checkLogFormats());
         return List.copyOf(findings);
     }
@@ -91,50 +99,11 @@ public final class ClusterChecks {
                 : Finding.ok("managers", text);
     }
 
-    private List<Finding> downNodes() {
-        var findings = new ArrayList<Finding>();
-        for (var node : nodes.nodes()) {
-            if (node.status().state() == Node.State.DOWN) {
-                findings.add(Finding.fail(
-                        "node " + name(node),
-                        "down since " + node.updatedAt()
-                                + (node.status().message().isEmpty()
-                                        ? ""
-                                        : ": " + node.status().message()),
-                        "start the host or its daemon, or remove the node: " + removalCommands(node)));
-            }
-        }
-        return findings.isEmpty()
-                ? List.of(Finding.ok("nodes", "0 of " + nodes.nodes().size() + " nodes are down"))
-                : findings;
+    private boolean hasNo(ProblemKind kind) {
+        return problems.stream().noneMatch(problem -> problem.kind() == kind);
     }
 
-    /**
-     * Returns the commands that remove the node. A manager must be demoted first, and an ambiguous hostname is replaced
-     * by the ID.
-     */
-    private String removalCommands(Node node) {
-        boolean unique = nodes.nodes().stream()
-                        .filter(other -> name(other).equals(name(node)))
-                        .count()
-                == 1;
-        var nameOrId = unique && !name(node).isEmpty() ? name(node) : node.id().value();
-        var remove = "stackctl node rm " + nameOrId;
-        return node.role() == Node.Role.MANAGER ? "stackctl node demote " + nameOrId + ", then " + remove : remove;
-    }
-
-    private List<Finding> outOfSyncNodes() {
-        return nodes.nodes().stream()
-                .filter(node -> Lag.of(node) != Lag.NONE)
-                .map(node -> Finding.fail(
-                        "node " + name(node),
-                        OutOfSyncNodes.explain(node),
-                        node.description().syncError().isEmpty()
-                                ? "the node reported no cause; check its daemon's log for nftables, Docker Engine or disk errors"
-                                : "fix the cause on that node; its daemon retries automatically"))
-                .toList();
-    }
-
+    /** Covers older daemons, which report no conditions, and the time until a daemon reports this one. */
     private List<Finding> engines() {
         return nodes.nodes().stream()
                 .filter(node -> node.status().state() == Node.State.READY

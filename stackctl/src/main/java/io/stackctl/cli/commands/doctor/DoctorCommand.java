@@ -1,10 +1,12 @@
 package io.stackctl.cli.commands.doctor;
 
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ListedProblems;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.DaemonHint;
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.client.state.DaemonStatus;
 import io.stackctl.cli.client.state.NetworkState;
 import io.stackctl.cli.framework.CommandContext;
@@ -15,6 +17,8 @@ import io.stackctl.cli.framework.Limits;
 import io.stackctl.cli.framework.TerminalWidth;
 import io.stackctl.cli.listing.TaskRows;
 import io.stackctl.cli.output.Listing;
+import io.stackctl.problem.Problem;
+import io.stackctl.problem.ProblemKind;
 import io.stackctl.wire.Build;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,12 +45,23 @@ public final class DoctorCommand implements Callable<Integer> {
             "the request was refused, which is not an outage; use a valid admin certificate, or run stackctl doctor as root on a manager";
 
     private final CommandContext context;
+    private final boolean afterProvisioning;
 
     @Mixin
     private final FormatOptions format = new FormatOptions();
 
     public DoctorCommand(CommandContext context) {
+        this(context, false);
+    }
+
+    private DoctorCommand(CommandContext context, boolean afterProvisioning) {
         this.context = context;
+        this.afterProvisioning = afterProvisioning;
+    }
+
+    /** The check that follows adding or upgrading nodes. */
+    public static DoctorCommand afterProvisioning(CommandContext context) {
+        return new DoctorCommand(context, true);
     }
 
     @Override
@@ -180,7 +195,10 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         try {
             var nodes = client.nodes();
-            var checks = new ClusterChecks(nodes);
+            var backups = client.backups().describeIfSupported();
+            var tasks = client.tasks(Optional.empty(), List.of());
+            List<Problem> problems = problems(client, tasks, backups);
+            var checks = new ClusterChecks(nodes, problems);
             // An SSH client needs no route to the managers' addresses, which are often private, so do not test their
             // ports from this host.
             var findings = new ArrayList<>(
@@ -188,6 +206,7 @@ public final class DoctorCommand implements Callable<Integer> {
                             ? checks.run()
                             : checks.run(ClusterChecks.PortProbe::connectTcp));
             boolean admin = nodes.grant().isAdmin();
+            problems.forEach(problem -> findings.add(finding(problem, admin)));
             if (admin) {
                 findings.addAll(runAdminCheck("packets between containers", () -> connectivity(client, nodes)));
             }
@@ -199,8 +218,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 findings.addAll(
                         OverlapChecks.ofNodeAddressRanges(nodes.nodes(), networks, swarm.getAddressPoolsList()));
             }
-            var backups = client.backups().describeIfSupported();
-            findings.addAll(BackupChecks.of(backups, context.clock().instant()));
+            findings.addAll(BackupChecks.passed(backups, problems));
             if (admin) {
                 findings.addAll(runAdminCheck(
                         HostChecks.CHECK,
@@ -216,7 +234,6 @@ public final class DoctorCommand implements Callable<Integer> {
             if (reply.hasCluster()) {
                 findings.addAll(DiskGrowthChecks.of(status.logRotation(), status.imageCleanup()));
             }
-            var tasks = client.tasks(Optional.empty(), List.of());
             findings.addAll(VolumeChecks.of(tasks, status.volumeFailover()));
             findings.addAll(TaskChecks.of(TaskRows.warnings(
                     tasks,
@@ -244,6 +261,23 @@ public final class DoctorCommand implements Callable<Integer> {
         } catch (ClusterException failure) {
             return List.of(ofFailure(failure));
         }
+    }
+
+    private List<Problem> problems(ClusterClient client, Responses.Tasks tasks, BackupOverview backups)
+            throws ClusterException, InterruptedException {
+        Optional<List<Problem>> listed = client.webhooks().problems();
+        if (listed.isPresent()) {
+            return listed.get();
+        }
+        var stacks = client.stacks().stream().map(Responses.StackSummary::stack).toList();
+        return ListedProblems.of(stacks, tasks, backups, context.clock().instant());
+    }
+
+    private Finding finding(Problem problem, boolean admin) {
+        boolean unrelatedToNodes = afterProvisioning && problem.kind() == ProblemKind.VOLUME_WAIT;
+        // 1.0.0 showed quarantines only to admins, and the other roles keep their exit code.
+        boolean newForRole = !admin && problem.kind() == ProblemKind.QUARANTINED;
+        return unrelatedToNodes || newForRole ? ProblemFindings.asWarning(problem) : ProblemFindings.of(problem);
     }
 
     private interface Check {

@@ -4,8 +4,6 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.state.Diagnosis;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
-import io.stackctl.cluster.Quarantine;
-import io.stackctl.cluster.Workload;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,22 +30,18 @@ public final class ManagerChecks {
         findings.addAll(connectivity());
         findings.addAll(clocks());
         findings.addAll(lag());
-        findings.addAll(quarantinesAndSafeMode());
+        findings.addAll(safeMode());
         findings.addAll(DeployRoleChecks.of(second));
         return List.copyOf(findings);
     }
 
-    /**
-     * Asks every manager, because quarantined stacks and services are known only to the leader until all managers
-     * support a Raft log format that stores them.
-     */
-    private List<Finding> quarantinesAndSafeMode() {
+    private List<Finding> safeMode() {
         var managers = new ArrayList<>(List.of(second));
         second.peers().forEach(other -> other.reply().ifPresent(managers::add));
-        var quarantines = new TreeMap<Workload, Quarantine>();
+
         var findings = new ArrayList<Finding>();
         for (var manager : managers) {
-            manager.quarantines().forEach(quarantine -> quarantines.putIfAbsent(quarantine.workload(), quarantine));
+
             if (manager.safeMode()) {
                 findings.add(Finding.fail(
                         "safe mode of " + name(manager.node()),
@@ -55,10 +49,7 @@ public final class ManagerChecks {
                         "restart its stackd without --safe-mode"));
             }
         }
-        quarantines
-                .values()
-                .forEach(quarantine -> findings.add(Finding.fail(
-                        quarantine.subject(), "quarantined: " + quarantine.reason(), quarantine.remedy())));
+
         return findings;
     }
 

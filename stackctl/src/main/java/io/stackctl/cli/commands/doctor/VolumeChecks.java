@@ -1,7 +1,6 @@
 package io.stackctl.cli.commands.doctor;
 
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.LegacyText;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds tasks that wait for their volumes, and warns if volume failover would start tasks on another node without their
+ * Notes volume transfers in progress, and warns if volume failover would start tasks on another node without their
  * data.
  */
 public final class VolumeChecks {
@@ -31,8 +30,15 @@ public final class VolumeChecks {
                                     .add(service.name())));
         }
         var findings = new ArrayList<Finding>();
-        waiting.forEach((reason, services) ->
-                findings.add(waitFinding(String.join(", ", services), LegacyText.volumeWait(reason))));
+        waiting.forEach((reason, services) -> {
+            // A wait with a remedy is in the cluster's list of problems.
+            if (LegacyText.volumeWait(reason).remedy().isEmpty()) {
+                findings.add(Finding.warn(
+                        CHECK,
+                        String.join(", ", services) + " cannot start: " + reason,
+                        "wait until the transfer has finished"));
+            }
+        });
         if (failover.orElse(false)) {
             findings.add(Finding.warn(
                     CHECK,
@@ -40,17 +46,5 @@ public final class VolumeChecks {
                     "make them wait for their data: stackctl swarm update --volume-failover=false"));
         }
         return findings;
-    }
-
-    /** A wait without a remedy means that a volume transfer is in progress. */
-    private static Finding waitFinding(String services, Advice advice) {
-        if (advice.remedy().isEmpty()) {
-            return Finding.warn(
-                    CHECK, services + " cannot start: " + advice.problem(), "wait until the transfer has finished");
-        }
-        return Finding.fail(
-                CHECK,
-                services + " cannot be placed: " + advice.problem(),
-                advice.remedy().get());
     }
 }

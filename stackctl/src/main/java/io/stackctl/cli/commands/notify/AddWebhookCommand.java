@@ -24,7 +24,9 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl notify add production --type slack",
             "  stackctl notify add pager ./webhook-url.txt",
+            "  stackctl notify add alive --type heartbeat",
             "",
+            "A heartbeat URL gets a GET request every minute while the cluster has a quorum.",
             "The URL is a secret: it is stored encrypted, and no command shows it."
         })
 public final class AddWebhookCommand implements Callable<Integer> {
@@ -40,7 +42,11 @@ public final class AddWebhookCommand implements Callable<Integer> {
             description = "Read the URL from this file, or - for stdin (default: prompt)")
     private Optional<String> file = Optional.empty();
 
-    @Option(names = "--type", paramLabel = "json|slack", description = "Format of the request body (default: json)")
+    @Option(
+            names = "--type",
+            paramLabel = "TYPE",
+            description =
+                    "json, slack, discord, teams, ntfy or heartbeat (default: json; Discord, Teams and ntfy URLs are recognized)")
     private Webhook.Type type = Webhook.Type.JSON;
 
     public AddWebhookCommand(CommandContext context) {

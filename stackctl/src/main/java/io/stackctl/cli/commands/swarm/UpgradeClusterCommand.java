@@ -72,6 +72,6 @@ public final class UpgradeClusterCommand implements Callable<Integer> {
             }
         }
         context.printNotice("Running stackctl doctor.");
-        return new DoctorCommand(context).call();
+        return DoctorCommand.afterProvisioning(context).call();
     }
 }

@@ -15,16 +15,21 @@ export function troubleFirst(a, b) {
   return order(a) - order(b) || naturally(a.name, b.name);
 }
 
-function nodeHealth(node) {
+/** The health that the most severe of the problems stands for. */
+function problemHealth(problems) {
+  const critical = problems.find(problem => problem.severity === 'critical');
+  const { kind, id } = critical ?? problems[0];
+  const state = kind === 'node-condition' ? id.split('/')[1] : kind.replace(/^(node|service|backup)-/, '').replaceAll('-', ' ');
+  return { level: critical ? 'failed' : 'warning', state };
+}
+
+function nodeHealth(node, problems) {
   const health = (level, state, reason = node.message) => ({ level, state, reason, since: node.since });
-  if (node.state === 'down') return health('failed', 'down');
-  if (node.state !== 'ready') return health('warning', node.state);
-  if (node.outOfSync) return health('warning', 'out of sync');
-  if (node.conditions.length) {
-    const kinds = node.conditions.map(({ kind }) => kind);
-    const reason = node.conditions.map(({ kind, message }) => `${kind}: ${message}.`).join(' ');
-    return { ...health('warning', kinds.length > 1 ? `${kinds.length} conditions` : kinds[0], reason), since: node.conditions[0].since };
+  if (problems.length) {
+    const since = problems[0].kind === 'node-condition' ? node.conditions[0]?.since : node.since;
+    return { ...problemHealth(problems), since };
   }
+  if (node.state !== 'ready') return health('warning', node.state);
   if (node.unreachable) return health('warning', 'unreachable', 'This manager does not respond to the leader.');
   if (node.availability !== 'active') return health('idle', node.availability === 'drain' ? 'drained' : 'paused');
   return health('ok', 'ready');
@@ -46,14 +51,44 @@ export function groupBy(items, field) {
   return groups;
 }
 
+/** Groups problems by the ID of the node or service whose card shows them. Those under '' get cards of their own. */
+function assignProblems({ problems, nodes, services }) {
+  const ids = new Set([...nodes, ...services].map(({ id }) => id));
+  const troubled = services.filter(needsAttention).sort(troubleFirst);
+  const cardOf = ({ id, category, stack }) => {
+    const [object] = id.split('/');
+    if (ids.has(object)) return object;
+    // A stack's problem appears with its least healthy service.
+    return (category === 'workload' && troubled.find(service => service.stack === stack)?.id) || '';
+  };
+  return groupBy(problems.map(problem => ({ ...problem, card: cardOf(problem) })), 'card');
+}
+
+/** A service's own state is more specific than its problems, so it stays unless it would hide them. */
+function serviceHealth(service, problems) {
+  return problems.length && !needsAttention(service) ? { ...service.health, ...problemHealth(problems) } : service.health;
+}
+
+function otherProblem(problem, backups) {
+  const backup = backups.find(({ id }) => id === problem.id);
+  const health = problemHealth([problem]);
+  if (backup && problem.kind === 'backup') health.state = backup.failed ? 'failed' : 'overdue';
+  return { ...problem, name: backup?.name ?? problem.subject, backup, health };
+}
+
 export function indexCluster(snapshot) {
+  const problemsByCard = assignProblems(snapshot);
+  const withHealth = (item, healthOf) => {
+    const problems = problemsByCard.get(item.id) ?? [];
+    return { ...item, problems, health: healthOf(item, problems) };
+  };
   const tasksByNode = groupBy(snapshot.tasks, 'node');
   const tasksByService = groupBy(snapshot.tasks, 'service');
   const nodes = snapshot.nodes
-    .map(node => ({ ...node, health: nodeHealth(node), tasks: tasksByNode.get(node.id) ?? [] }))
+    .map(node => ({ ...withHealth(node, nodeHealth), tasks: tasksByNode.get(node.id) ?? [] }))
     .sort(troubleFirst);
   const services = snapshot.services
-    .map(service => ({ ...service, tasks: tasksByService.get(service.name) ?? [] }))
+    .map(service => ({ ...withHealth(service, serviceHealth), tasks: tasksByService.get(service.name) ?? [] }))
     .sort(troubleFirst);
   const servicesByStack = groupBy(services, 'stack');
   const listed = new Map(snapshot.stacks.map(stack => [stack.name, stack]));
@@ -73,7 +108,7 @@ export function indexCluster(snapshot) {
     services,
     stacks,
     tasks: snapshot.tasks,
-    backupProblems: snapshot.backupProblems.map(backup => ({ ...backup, health: { level: 'warning', state: backup.state } })),
+    otherProblems: (problemsByCard.get('') ?? []).map(problem => otherProblem(problem, snapshot.backups)),
     volumeBackup: lookup(snapshot.volumeBackups, 'name'),
     readOnly: snapshot.readOnly,
     node: lookup(nodes, 'id'),

@@ -24,7 +24,7 @@ function view([kind, name, tab, task]) {
 }
 
 function TopBar({ route, cluster, problem, failure }) {
-  const trouble = cluster ? [...cluster.services, ...cluster.nodes, ...cluster.backupProblems].filter(needsAttention).length : 0;
+  const trouble = cluster ? [...cluster.services, ...cluster.nodes, ...cluster.otherProblems].filter(needsAttention).length : 0;
   const [level, state] = problem ? ['failed', failure] : cluster ? ['ok', cluster.readOnly ? 'Live, read-only' : 'Live'] : ['idle', 'Connecting'];
   return h('header.top', h('div.width',
     h('a.brand', { href: overviewUrl, 'aria-label': 'stackctl' }, h('img', { src: 'icon.svg', alt: '' }), h('span', 'stackctl')),

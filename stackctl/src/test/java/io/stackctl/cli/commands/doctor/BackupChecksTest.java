@@ -2,13 +2,18 @@ package io.stackctl.cli.commands.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cli.client.ListedProblems;
+import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.client.state.NodeHosts;
 import io.stackctl.cluster.BackupStatus;
+import io.stackctl.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,13 +51,21 @@ class BackupChecksTest {
                         new BackupOverview.Restore("a", "m1", "", false),
                         new BackupOverview.Restore("b", "m1", "disk full", false)));
 
-        assertThat(BackupChecks.of(backups, Instant.EPOCH))
+        assertThat(findings(backups, Instant.EPOCH))
                 .map(Finding::text)
                 .containsExactly("the restore of volume b from node m1 is waiting: disk full");
-        assertThat(BackupChecks.of(backups, Instant.EPOCH.plus(Duration.ofHours(2)))
+        assertThat(findings(backups, Instant.EPOCH.plus(Duration.ofHours(2)))
                         .getFirst()
                         .text())
                 .contains("overdue");
-        assertThat(BackupChecks.of(BackupOverview.NONE, Instant.EPOCH)).isEmpty();
+        assertThat(findings(BackupOverview.NONE, Instant.EPOCH)).isEmpty();
+    }
+
+    private static List<Finding> findings(BackupOverview backups, Instant now) {
+        var noTasks = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
+        List<Problem> problems = ListedProblems.of(List.of(), noTasks, backups, now);
+        return Stream.concat(
+                        problems.stream().map(ProblemFindings::of), BackupChecks.passed(backups, problems).stream())
+                .toList();
     }
 }

@@ -2,7 +2,9 @@ package io.stackctl.cli.commands.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cli.client.ListedProblems;
 import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.client.state.Diagnosis;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cluster.Lag;
@@ -11,6 +13,7 @@ import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.policy.Permission;
 import io.stackctl.policy.Violation;
+import io.stackctl.problem.Problem;
 import io.stackctl.spec.Platform;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.DiagnoseReply;
@@ -21,7 +24,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -202,7 +207,11 @@ class ChecksTest {
                 .extracting(Finding::remedy)
                 .anyMatch(remedy -> remedy.endsWith("stackctl node demote m2, then stackctl node rm m2"))
                 .anyMatch(remedy -> remedy.endsWith("remove the node: stackctl node rm w1"));
-        assertThat(cluster("id-m1", manager("m1", Node.State.READY), worker, worker))
+        assertThat(cluster(
+                        "id-m1",
+                        manager("m1", Node.State.READY),
+                        worker,
+                        manager("m2", Node.State.READY).with(worker.description(), NOW)))
                 .extracting(Finding::remedy)
                 .anyMatch(remedy -> remedy.endsWith("stackctl node rm id-w1"));
     }
@@ -239,12 +248,17 @@ class ChecksTest {
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .map(node -> node.id().value())
                 .toList();
-        return new ClusterChecks(new Responses.Nodes(List.of(nodes), "id-m1", leader, silent, List.of()))
-                .run(address -> {
-                    if (address.startsWith("m3")) {
-                        throw new IOException("connection refused");
-                    }
-                });
+        var listed = new Responses.Tasks(List.of(), Map.of(), List.of(nodes), List.of());
+        List<Problem> problems = ListedProblems.of(List.of(), listed, BackupOverview.NONE, NOW);
+        var checks =
+                new ClusterChecks(new Responses.Nodes(List.of(nodes), "id-m1", leader, silent, List.of()), problems);
+        var findings = new ArrayList<>(checks.run(address -> {
+            if (address.startsWith("m3")) {
+                throw new IOException("connection refused");
+            }
+        }));
+        problems.stream().map(ProblemFindings::of).forEach(findings::add);
+        return findings;
     }
 
     @Test

@@ -2,7 +2,16 @@ package io.stackctl.cli.commands.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ListedProblems;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.state.BackupOverview;
+import io.stackctl.cli.commands.doctor.ProblemFindings;
+import io.stackctl.cluster.Webhook;
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.node.WebhookReceiver;
+import io.stackctl.node.metrics.ScrapedLabels;
+import io.stackctl.problem.Problem;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -11,7 +20,9 @@ import java.net.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -93,6 +104,51 @@ class DashboardViewsTest {
         dashboard.good("node", "update", "--label-add", "disk=ssd", "fake");
         assertThat(awaitState("batch_worker", "running").path("health").has("unschedulable"))
                 .isFalse();
+    }
+
+    @Test
+    void webhooksDoctorTheDashboardAndMetricsShowTheSameProblems() throws Exception {
+        var cluster = dashboard.cluster();
+        dashboard.deploy("shop", "{services: {db: {image: 'app:1', volumes: ['data:/data']}}, volumes: {data: {}}}");
+        cluster.loseNode();
+        Await.until(
+                "the database waits for its volume",
+                Dashboard.LIMIT,
+                () -> cluster.state()
+                        .tasks()
+                        .values()
+                        .anyMatch(task -> task.volumeWait().isPresent()));
+        cluster.skipTime(Duration.ofMinutes(2));
+
+        try (var receiver = new WebhookReceiver();
+                var client = ClusterClient.over(cluster.channel())) {
+            client.webhooks().add("team", Webhook.Type.JSON, receiver.url());
+            List<Problem> problems = client.webhooks().problems().orElseThrow();
+            assertThat(problems)
+                    .map(ProblemFindings::of)
+                    .map(finding -> finding.level() + " " + finding.check())
+                    .containsExactlyInAnyOrder(
+                            "FAIL node fake", "FAIL volumes", "WARN service shop_db", "WARN service demo_web");
+
+            List<String> keys = problems.stream().map(Problem::key).toList();
+            assertThat(awaitEvent("cluster", snapshot -> snapshot.has("problems"))
+                            .path("problems")
+                            .findValuesAsString("key"))
+                    .isEqualTo(keys);
+            assertThat(ScrapedLabels.of(cluster.metrics(), "stackctl_problem", "key"))
+                    .containsExactlyInAnyOrderElementsOf(keys);
+            receiver.await("firing " + keys.getLast());
+            assertThat(receiver.summary())
+                    .isEqualTo(keys.stream().map("firing "::concat).toList());
+
+            var stacks =
+                    client.stacks().stream().map(Responses.StackSummary::stack).toList();
+            var tasks = client.tasks(Optional.empty(), List.of());
+            assertThat(ListedProblems.of(
+                            stacks, tasks, BackupOverview.NONE, cluster.state().at()))
+                    .as("with managers of 1.0.0")
+                    .isEqualTo(problems);
+        }
     }
 
     @Test

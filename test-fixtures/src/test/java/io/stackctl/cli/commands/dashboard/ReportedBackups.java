@@ -9,20 +9,31 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.stackctl.cluster.BackupStatus;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.problem.Problems;
 import io.stackctl.wire.BackupCodec;
+import io.stackctl.wire.ProblemCodec;
 import io.stackctl.wire.proto.DescribeBackupsReply;
+import java.time.Instant;
 import java.util.List;
 
-/** Responds to DescribeBackups with the given statuses, so that a test needs no repository. */
+/** Responds to DescribeBackups and ListProblems with the given statuses, so that a test needs no repository. */
 record ReportedBackups(List<BackupStatus> statuses) implements ClientInterceptor {
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
         var call = next.newCall(method, options);
-        if (statuses.isEmpty() || !"DescribeBackups".equals(method.getBareMethodName())) {
+        boolean listsProblems = "ListProblems".equals(method.getBareMethodName());
+        if (statuses.isEmpty() || !(listsProblems || "DescribeBackups".equals(method.getBareMethodName()))) {
             return call;
         }
         var reply = DescribeBackupsReply.newBuilder();
         statuses.forEach(status -> reply.addStatuses(BackupCodec.toMessage(status)));
+        var state = ClusterState.EMPTY.with(
+                statuses.stream().<Change>map(Change.PutBackupStatus::new).toList());
+        var response = listsProblems
+                ? ProblemCodec.toMessage(Problems.of(state, Instant.now()).active())
+                : reply.build();
         return new ForwardingClientCall.SimpleForwardingClientCall<>(call) {
             @Override
             public void start(Listener<R> listener, Metadata headers) {
@@ -31,7 +42,7 @@ record ReportedBackups(List<BackupStatus> statuses) implements ClientInterceptor
                             @Override
                             public void onClose(Status status, Metadata trailers) {
                                 listener.onMessage(method.parseResponse(
-                                        reply.build().toByteString().newInput()));
+                                        response.toByteString().newInput()));
                                 listener.onClose(Status.OK, trailers);
                             }
                         },

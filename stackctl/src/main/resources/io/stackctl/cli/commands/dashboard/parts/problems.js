@@ -15,6 +15,11 @@ const FIRST_CARDS = 5;
 const MOST_LISTED = 8;
 const PLACEMENT_MILLIS = 10_000;
 
+/** Entries of the cluster's list of problems, which webhooks, doctor and the metrics report too. */
+const Findings = ({ problems }) => problems.map(({ key, kind, message, remedy }) => h('div.finding', { key },
+  h('p', h('code', kind), ' ', message),
+  remedy && h('p.faint', `Fix: ${remedy}`)));
+
 export const Since = ({ at }) => at && h('span.faint.since', 'since ', h(Time, { at }));
 
 /** The nodes that cannot take the service's task, grouped by reason. */
@@ -81,7 +86,8 @@ export function ServiceProblem({ service, own }) {
           task.probe.length > 0 && h('pre.excerpt', task.probe.map(line => `health check: ${line}`).join('\n')),
           task.hasLog && h(Excerpt, { id: task.id }),
           h('a', { href: taskUrl(service.name, task.id) }, `Open task ${task.name}`)),
-        service.rollout && needsAttention(service) && h(LastUpdate, { service }))));
+        service.rollout && needsAttention(service) && h(LastUpdate, { service }))),
+    h(Findings, { problems: service.problems }));
 }
 
 export const NodeProblem = ({ node }) => h('article.card.problem', { class: node.health.level, 'aria-label': node.name },
@@ -90,22 +96,23 @@ export const NodeProblem = ({ node }) => h('article.card.problem', { class: node
     h(Badge, { health: node.health }),
     h('span.faint', count(node.tasks.length, 'task')),
     h(Since, { at: node.health.since }))),
-  node.health.reason && h('div.body', h('p.reason', node.health.reason)));
+  node.health.reason && h('div.body', h('p.reason', node.health.reason)),
+  h(Findings, { problems: node.problems }));
 
-const BackupProblem = ({ backup }) => h('article.card.problem', { class: backup.health.level, 'aria-label': backup.name },
+const OtherProblem = ({ problem, problem: { name, health, backup } }) => h('article.card.problem', { class: health.level, 'aria-label': name },
   h('header', h('div.title',
-    h('h3.sentence', backup.name),
-    h(Badge, { health: backup.health }),
-    h('span.faint', backup.last ? ['last succeeded ', h(Time, { at: backup.last })] : 'never succeeded'))),
-  h('div.body', h('p.reason', backup.reason)));
+    h(backup ? 'h3.sentence' : 'h3', name),
+    h(Badge, { health }),
+    backup && h('span.faint', backup.last ? ['last succeeded ', h(Time, { at: backup.last })] : 'never succeeded'))),
+  h(Findings, { problems: [problem] }));
 
-export function Problems({ services = [], nodes = [], backups = [] }) {
+export function Problems({ services = [], nodes = [], others = [] }) {
   const [all, setAll] = useState(false);
   // A failed node comes first, because it often explains the services below it.
   const cards = [
     ...nodes.filter(needsAttention).map(node => h(NodeProblem, { key: node.id, node })),
     ...services.filter(needsAttention).sort(troubleFirst).map(service => h(ServiceProblem, { key: service.id, service })),
-    ...backups.map(backup => h(BackupProblem, { key: backup.id, backup })),
+    ...others.map(problem => h(OtherProblem, { key: problem.key, problem })),
   ];
   const shown = all ? cards : cards.slice(0, FIRST_CARDS);
   return cards.length > 0 && h('section.column', { 'aria-label': 'Needs attention' },

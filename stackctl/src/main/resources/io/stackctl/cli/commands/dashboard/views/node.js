@@ -5,7 +5,7 @@ import { useCluster } from '../model.js';
 import { Empty, Facts, Heading, Missing, Panel } from '../parts/basics.js';
 import { Events } from '../parts/events.js';
 import { NodeCards, capacity, nodeRole } from '../parts/nodes.js';
-import { Problems, Since } from '../parts/problems.js';
+import { Problems } from '../parts/problems.js';
 import { Volumes } from '../parts/resources.js';
 import { TaskTable } from '../parts/tasks.js';
 import { UsageCharts, useUsage } from '../parts/usage.js';
@@ -29,7 +29,7 @@ export function NodeView({ id }) {
   const { tasks, health } = node;
   return h(Fragment,
     h(Heading, { trail: [['Nodes', nodesUrl]], kind: 'Node', title: node.name, health, summary: join(nodeRole(node), node.address) }),
-    health.reason && health.level !== 'ok' && h('article.card.problem', { class: health.level }, h('p.reason', health.reason), h(Since, { at: health.since })),
+    h(Problems, { nodes: [node] }),
     h(UsageCharts, { usage, tasks, cpus: node.cpus, memory: node.memory }),
     h(Panel, { title: 'Tasks' }, h(TaskTable, { tasks, usage, withoutNode: true, empty: 'No task runs on this node.' })),
     h(Panel, { title: 'Details' }, h(Facts, {

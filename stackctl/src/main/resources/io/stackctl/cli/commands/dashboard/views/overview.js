@@ -1,7 +1,7 @@
 // The whole cluster: what needs attention, then the stacks, then the nodes.
 import { Fragment, h, useState } from '../dom.js';
 import { count, join } from '../format.js';
-import { needsAttention, useCluster } from '../model.js';
+import { groupBy, needsAttention, useCluster } from '../model.js';
 import { Badge, Empty, Heading } from '../parts/basics.js';
 import { NodeCards } from '../parts/nodes.js';
 import { Problems } from '../parts/problems.js';
@@ -9,8 +9,9 @@ import { HealthBar, ServiceTable, healthSummary } from '../parts/services.js';
 import { useUsage } from '../parts/usage.js';
 import { stackUrl } from '../routes.js';
 
-function headline({ services, nodes, backupProblems }) {
-  const troubled = [[services, 'service'], [nodes, 'node'], [backupProblems, 'backup']]
+function headline({ services, nodes, otherProblems }) {
+  const others = [...groupBy(otherProblems, 'category')].map(([category, items]) => [items, category === 'workload' ? 'stack' : category]);
+  const troubled = [[services, 'service'], [nodes, 'node'], ...others]
     .map(([items, noun]) => [items.filter(needsAttention).length, noun])
     .filter(([number]) => number);
   if (troubled.length) {
@@ -65,7 +66,7 @@ export function Overview() {
     h(Problems, {
       services: stacks.flatMap(({ services }) => services),
       nodes: cluster.nodes.filter(node => matches(node.name)),
-      backups: cluster.backupProblems.filter(backup => matches(backup.name)),
+      others: cluster.otherProblems.filter(problem => matches(problem.name)),
     }),
     !cluster.stacks.length && h(NothingDeployed),
     stacks.length > 0 && h('h2.section', 'Stacks'),

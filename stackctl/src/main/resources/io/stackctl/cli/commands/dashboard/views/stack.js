@@ -20,9 +20,9 @@ function Summary({ stack }) {
   const { name, services } = stack;
   const usage = useUsage(`stack/${name}`);
   const belongs = volume => volume.stack === name || services.some(service => volume.services.includes(service.name));
-  const backups = useCluster().backupProblems.filter(backup => backup.stack === name);
+  const others = useCluster().otherProblems.filter(problem => problem.stack === name);
   return h(Fragment,
-    h(Problems, { services, backups }),
+    h(Problems, { services, others }),
     h(Panel, { title: 'Services', aside: healthSummary(services) }, h(ServiceTable, { services, usage })),
     h(UsageCharts, { usage, tasks: tasksOf(stack) }),
     h(Schedules, { services }),

@@ -1,0 +1,91 @@
+package io.stackctl.problem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.BackupStatus;
+import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterProblem;
+import io.stackctl.cluster.ClusterSettings;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Quarantine;
+import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.Webhook;
+import io.stackctl.cluster.Workload;
+import io.stackctl.cluster.reason.SyncState;
+import io.stackctl.fixtures.NodeBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ClusterProblemsTest {
+    private static final Instant NOW = Instant.EPOCH;
+    private static final Webhook WEBHOOK = Webhook.of("test", Webhook.Type.JSON, Bytes.of(new byte[0]));
+
+    private static Problems problems(int format) {
+        var failure = Optional.of(new BackupStatus.Failure(NOW, 1, "full"));
+        var backup = new BackupStatus(
+                "far",
+                BackupStatus.Subject.of(BackupStatus.Kind.CLUSTER),
+                "",
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                failure);
+        return Problems.of(
+                ClusterState.EMPTY.with(List.of(
+                        new Change.PutSettings(ClusterSettings.INITIAL.withFormat(format)),
+                        new Change.PutNode(NodeBuilder.node("n1", 1, NOW)
+                                .with(Node.NodeStatus.ready("", SyncState.EXCLUDED), NOW)),
+                        quarantine("bank"),
+                        quarantine("shop"),
+                        new Change.PutBackupStatus(backup))),
+                NOW);
+    }
+
+    private static Change quarantine(String stack) {
+        return new Change.PutQuarantine(
+                new Quarantine(new Workload.OfStack(new StackId(stack)), stack, NOW, "reconciling", "a bug"));
+    }
+
+    private static Webhook notified(Webhook webhook, Problems problems) {
+        return NotificationQueue.updated(webhook, problems, NOW, () -> "id");
+    }
+
+    private static Grant viewer(String stacks) {
+        return new Grant(Grant.Role.VIEW, List.of(stacks), List.of());
+    }
+
+    @Test
+    void aScopedRoleSeesOnlyTheNodesAndItsOwnStacks() {
+        assertThat(problems(9).visibleTo(viewer("shop"))).map(Problem::subject).containsExactly("n1", "shop");
+        assertThat(problems(9).visibleTo(viewer("*"))).map(Problem::subject).containsExactly("n1", "bank", "shop");
+        assertThat(problems(9).visibleTo(Grant.ADMIN))
+                .map(Problem::subject)
+                .containsExactly("n1", "bank", "shop", "far");
+    }
+
+    @Test
+    void newKindsAreQueuedOnlyOnceEveryManagerDetectsThem() {
+        Webhook mixed = notified(WEBHOOK, problems(8));
+        assertThat(mixed.openProblems()).map(ClusterProblem::kind).containsExactly("backup");
+        assertThat(notified(mixed, problems(9)).queue())
+                .map(sent -> sent.problem().kind())
+                .containsExactly("backup", "node-out-of-sync", "quarantined", "quarantined");
+    }
+
+    @Test
+    void aNewLeaderDoesNotResolveWhatItHasYetToDetect() {
+        Webhook firing = notified(WEBHOOK, problems(9));
+        Problems none = Problems.of(ClusterState.EMPTY, NOW);
+        assertThat(notified(firing, none).openProblems()).isEmpty();
+
+        none.awaitRediscovery();
+        assertThat(notified(firing, none).openProblems())
+                .map(ClusterProblem::subject)
+                .containsExactly("n1", "bank", "shop");
+    }
+}
