@@ -4,6 +4,7 @@ import io.grpc.ManagedChannel;
 import io.stackctl.node.control.access.CallAuthorizer;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.engine.BackupPauses;
 import io.stackctl.node.docker.engine.DockerRuntime;
 import io.stackctl.node.engineapi.ApiState;
 import io.stackctl.node.engineapi.EngineApi;
@@ -42,7 +43,8 @@ public final class NodeDaemon implements AutoCloseable {
     private final Optional<EngineApi> api;
     private final DaemonMonitoring monitoring;
 
-    private NodeDaemon(NodeConfig config, Function<Owner, ContainerRuntime> engines, FatalExit fatal)
+    private NodeDaemon(
+            NodeConfig config, Function<Owner, ContainerRuntime> engines, BackupPauses pauses, FatalExit fatal)
             throws StoreException {
         this.config = config;
         var keys = DataKeys.load(config.dataDirectory().resolve(Membership.RAFT));
@@ -55,13 +57,14 @@ public final class NodeDaemon implements AutoCloseable {
                 CallAuthorizer.guard(new DaemonService(operations, config.dataDirectory())),
                 current.services());
         this.api = new ApiState(current.ready(), current::get, current::locked, current.departures()::problem)
-                .serve(config, loops, server);
+                .serve(config, loops, server, pauses);
         this.monitoring = DaemonMonitoring.start(config, loops, new DaemonMetricsSource(loops, current));
     }
 
     /** Starts the daemon. If the node belongs to a cluster, it resumes its membership. */
     public static NodeDaemon start(NodeConfig config, FatalExit fatal) throws StoreException {
-        return start(config, owner -> new DockerRuntime(URI.create(config.engine()), owner), fatal);
+        var pauses = new BackupPauses();
+        return start(config, owner -> new DockerRuntime(URI.create(config.engine()), owner, pauses), pauses, fatal);
     }
 
     /**
@@ -71,7 +74,13 @@ public final class NodeDaemon implements AutoCloseable {
      */
     public static NodeDaemon start(NodeConfig config, Function<Owner, ContainerRuntime> engines, FatalExit fatal)
             throws StoreException {
-        var daemon = new NodeDaemon(config, engines, fatal);
+        return start(config, engines, new BackupPauses(), fatal);
+    }
+
+    private static NodeDaemon start(
+            NodeConfig config, Function<Owner, ContainerRuntime> engines, BackupPauses pauses, FatalExit fatal)
+            throws StoreException {
+        var daemon = new NodeDaemon(config, engines, pauses, fatal);
         try {
             daemon.current.resume();
             LOG.info("listening on {}", config.socket());

@@ -29,10 +29,14 @@ final class Benchmark {
                 case "scale" -> ScaleMeasurements.measure(table, parts);
                 case "volumes" -> VolumeMeasurements.measure(table);
                 case "backups" -> BackupMeasurements.measure(table);
+                case "incremental" -> {
+                    IncrementalMeasurements.measure(table, parts);
+                    table.keepOtherColumns(ResultPages.file(name));
+                }
                 default -> throw new IllegalArgumentException("no such benchmark: " + name);
             }
-            // The sizes of the scale benchmark are its columns, so any selection is a complete table.
-            if (!table.commit().isEmpty() && (parts.isEmpty() || name.equals("scale"))) {
+            // The sizes of these benchmarks are their columns, so any selection is a complete table.
+            if (!table.commit().isEmpty() && (parts.isEmpty() || name.equals("scale") || name.equals("incremental"))) {
                 table.write(ResultPages.file(name));
             }
         } catch (Exception | AssertionError failure) {

@@ -31,6 +31,19 @@ record ResultTable(String commit, List<Cell> cells) {
         return JsonMapper.shared().readValue(file, ResultTable.class);
     }
 
+    /** Adds the columns that an earlier run has stored for the same commit. */
+    void keepOtherColumns(Path file) {
+        if (!Files.exists(file) || !read(file).commit().equals(commit)) {
+            return;
+        }
+        var measured = distinct(Cell::column);
+        cells.addAll(
+                0,
+                read(file).cells().stream()
+                        .filter(cell -> !measured.contains(cell.column()))
+                        .toList());
+    }
+
     /** Writes one cell per line, so that the diff of two runs is readable. */
     void write(Path file) throws IOException {
         var lines = cells.stream().map(JsonMapper.shared()::writeValueAsString).collect(Collectors.joining(",\n  "));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestImages;
+import io.stackctl.node.backup.restic.TestRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -196,6 +197,61 @@ class TraefikTest {
                         taskAddress -> assertThat(taskAddress).isNotEqualTo(OK));
         poll.run();
         manager.good("rm", "slow", "direct");
+    }
+
+    /** The engine reports the app as unhealthy from the pause until its next check, which here never ends. */
+    @Test
+    void aBackupsPauseDoesNotTakeASiteOutOfTheDockerProvider() throws Exception {
+        var repository = manager.host().directory().resolve("repository");
+        var passphrase = "a long enough passphrase";
+        TestRepository.createForCluster(repository, passphrase);
+        manager.good(
+                "backup",
+                "repository",
+                "add",
+                "--passphrase-file=" + manager.write("passphrase", passphrase),
+                "local",
+                repository.toString());
+        cluster.deployed(manager, "paused", """
+services:
+  traefik:
+    image: test/idle:1
+    entrypoint: [/traefik, --providers.docker.exposedByDefault=false, "--entryPoints.web.address=:80"]
+    ports: ["8081:80"]
+    volumes: ["%s:/traefik:ro", "%2$s:%2$s:ro", /var/run/docker.sock:/var/run/docker.sock]
+    deploy: &manager {placement: {constraints: [node.role==manager]}, update_config: {monitor: 1s}}
+  app:
+    image: %3$s
+    command: [sh, -c, "httpd -h /data; while :; do echo >> /data/index.html; usleep 50000; done"]
+    healthcheck: {test: "mkdir /checked || sleep 999", interval: 1s, timeout: 20m}
+    labels: [traefik.enable=true, "traefik.http.routers.app.rule=Host(`app.example.com`)",
+      traefik.http.services.app.loadbalancer.server.port=80]
+    volumes: [data:/data]
+    stop_grace_period: 1s
+    deploy: *manager
+volumes: {data: {}}
+""".formatted(ClientPrograms.traefik(), loader(), TestImages.BOX));
+        var request = curl("app.example.com", 8081) + " -w '%{http_code}' http://app.example.com:8081/";
+        Await.until(
+                "the site responds", LabCluster.LIMIT, () -> outside(request).equals(OK));
+
+        manager.good("backup", "now", "paused");
+
+        assertThat(appStatus(manager.host().engine().address(), "unhealthy")).hasSize(1);
+        var api = "unix://" + manager.socket().resolveSibling("docker.sock");
+        assertThat(appStatus(api, "unhealthy")).isEmpty();
+        assertThat(appStatus(api, "healthy")).singleElement().asString().endsWith("(healthy)");
+        manager.good("service", "update", "--force", "paused_traefik");
+        Await.until(
+                "Traefik has read the containers again",
+                LabCluster.LIMIT,
+                () -> outside(request).equals(OK));
+        manager.good("rm", "paused");
+    }
+
+    private static List<String> appStatus(String host, String health) {
+        return Commands.output(
+                "docker", "-H", host, "ps", "-f", "name=paused_app", "-f", "health=" + health, "--format={{.Status}}");
     }
 
     private void deployBackend(String name, boolean lbswarm, String drain) {

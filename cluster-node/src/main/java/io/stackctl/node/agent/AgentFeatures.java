@@ -46,7 +46,7 @@ public record AgentFeatures(ImageJobs images, VolumeRequests volumes, Supplier<O
         void close();
     }
 
-    /** Runs the volume commands that managers send. No method blocks. */
+    /** Runs the volume commands that managers send. Only {@link #close} blocks, briefly. */
     public interface VolumeRequests {
         /** Starts to delete the temporary data of a daemon that was killed. */
         void cleanUp();
@@ -54,5 +54,7 @@ public record AgentFeatures(ImageJobs images, VolumeRequests volumes, Supplier<O
         void start(ExecRequest request);
 
         void cancelAll();
+
+        void close();
     }
 }

@@ -29,6 +29,6 @@ record ClientRequests(TaskLogs logs, TaskCommands commands, AgentFeatures.Volume
     void close() {
         logs.cancelAll();
         commands.cancelAll();
-        volumes.cancelAll();
+        volumes.close();
     }
 }

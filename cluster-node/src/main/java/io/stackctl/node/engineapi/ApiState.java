@@ -3,6 +3,7 @@ package io.stackctl.node.engineapi;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.docker.engine.BackupPauses;
 import io.stackctl.node.docker.mount.SocketMount;
 import io.stackctl.node.engineapi.calls.DaemonState;
 import io.stackctl.node.engineapi.swarm.LocalNode;
@@ -42,10 +43,10 @@ public record ApiState(
     /**
      * Serves the API on a socket in the run directory. If the socket cannot be opened, the daemon runs without the API.
      */
-    public Optional<EngineApi> serve(NodeConfig config, EventLoops loops, LocalServer server) {
+    public Optional<EngineApi> serve(NodeConfig config, EventLoops loops, LocalServer server, BackupPauses pauses) {
         var socket = config.dockerSocket();
         try {
-            var api = EngineApi.start(socket, loops, config.engine(), server.dialInProcess(), this);
+            var api = EngineApi.start(socket, loops, config.engine(), server.dialInProcess(), this, pauses);
             reconnectTasks(socket);
             return Optional.of(api);
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.stackctl.node.engineapi;
 
 import io.grpc.ManagedChannel;
+import io.stackctl.node.docker.engine.BackupPauses;
 import io.stackctl.node.docker.engine.LocalEngine;
 import io.stackctl.node.engineapi.calls.ControlChanges;
 import io.stackctl.node.engineapi.calls.ControlCluster;
@@ -37,7 +38,12 @@ public final class EngineApi implements AutoCloseable {
      * @param control a channel to this node's own daemon; closed with the API
      */
     public static EngineApi start(
-            Path socket, EventLoops loops, String engine, ManagedChannel control, DaemonState daemon)
+            Path socket,
+            EventLoops loops,
+            String engine,
+            ManagedChannel control,
+            DaemonState daemon,
+            BackupPauses pauses)
             throws IOException {
         var local = new LocalEngine(URI.create(engine));
         Thread.ofVirtual().name("engine-version").start(local::rememberVersion);
@@ -46,7 +52,8 @@ public final class EngineApi implements AutoCloseable {
                 new ControlChanges(control),
                 new ControlSwarm(control),
                 new ControlLogs(control),
-                local);
+                local,
+                pauses);
         try {
             return new EngineApi(control, local, ApiServer.start(socket, loops, new EngineAddress(engine), endpoints));
         } catch (IOException e) {

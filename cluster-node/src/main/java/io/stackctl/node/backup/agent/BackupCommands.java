@@ -5,6 +5,7 @@ import io.stackctl.node.agent.link.ManagerLink.CommandStream;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.process.Processes;
 import io.stackctl.node.agent.volume.UsedVolumes;
+import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -14,6 +15,7 @@ import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.DumpBackup;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
+import io.stackctl.wire.proto.ResticAccess;
 import io.stackctl.wire.proto.VolumeBackup;
 import io.stackctl.wire.proto.VolumeRestore;
 import java.io.IOException;
@@ -33,6 +35,7 @@ public final class BackupCommands implements VolumeBackups {
     private final ContainerRuntime runtime;
     private final UsedVolumes usedVolumes;
     private final Processes processes;
+    private final BackupCache cache = new BackupCache();
     private final Lock pauseLock = new ReentrantLock(true);
 
     public BackupCommands(ContainerRuntime runtime, UsedVolumes usedVolumes, Processes processes) {
@@ -52,16 +55,43 @@ public final class BackupCommands implements VolumeBackups {
     }
 
     @Override
-    public void backup(VolumeBackup command, CommandStream stream) throws IOException, InterruptedException {
+    public void discardMirror(String volume) {
+        cache.discard(volume);
+    }
+
+    @Override
+    public void discardAllMirrors() {
+        cache.discardIf(_ -> true);
+    }
+
+    @Override
+    public void close() {
+        cache.close();
+    }
+
+    @Override
+    public void checkRepository(ResticAccess repository, CommandStream stream)
+            throws IOException, InterruptedException {
         runAndSendResult(
                 stream,
-                new FileBackup(runtime, HostDirectoryVolumes.of(engine(), command), usedVolumes, pauseLock, command)
-                        ::run);
+                () -> BackupResult.newBuilder()
+                        .setRepositoryId(new Restic(repository).repositoryId())
+                        .build());
+    }
+
+    @Override
+    public void backup(VolumeBackup command, CommandStream stream) throws IOException, InterruptedException {
+        var progress = new ProgressMeter();
+        runAndSendResult(
+                stream,
+                progress,
+                new FileBackup(runtime, HostDirectoryVolumes.of(engine(), command), usedVolumes, pauseLock, cache, progress, command)::run);
     }
 
     @Override
     public void dump(DumpBackup command, CommandStream stream) throws IOException, InterruptedException {
-        runAndSendResult(stream, new Dump(runtime, engine(), processes, pauseLock, command)::run);
+        var progress = new ProgressMeter();
+        runAndSendResult(stream, progress, new Dump(runtime, engine(), processes, pauseLock, progress, command)::run);
     }
 
     @Override
@@ -102,10 +132,16 @@ public final class BackupCommands implements VolumeBackups {
     /** Sends heartbeats, and then the work's result. A heartbeat that cannot be sent ends the work. */
     private static void runAndSendResult(CommandStream stream, SupervisedWork.Work<BackupResult> work)
             throws IOException, InterruptedException {
+        runAndSendResult(stream, new ProgressMeter(), work);
+    }
+
+    private static void runAndSendResult(
+            CommandStream stream, ProgressMeter progress, SupervisedWork.Work<BackupResult> work)
+            throws IOException, InterruptedException {
         var sentAt = new AtomicLong(System.nanoTime());
         var result = SupervisedWork.call(work, () -> {
             if (System.nanoTime() - sentAt.get() > BackupLimits.HEARTBEAT_INTERVAL.toNanos()) {
-                send(stream, ExecOutput.newBuilder().setCopied(0));
+                send(stream, progress.heartbeat());
                 sentAt.set(System.nanoTime());
             }
         });

@@ -14,13 +14,18 @@ final class BackupLimits {
     /** How long restored data waits in a temporary directory for the manager's order to swap it into the volume. */
     static final Duration ACTIVATION_TIMEOUT = Duration.ofDays(2);
 
-    /**
-     * If the first copy of the volumes takes longer than this, a second pass runs before the containers are paused,
-     * which leaves fewer changes to copy while they are paused.
-     */
-    static final Duration SECOND_PASS_THRESHOLD = Duration.ofSeconds(3);
+    /** How often the mirrors that are kept between backups are checked against the free space and their volumes. */
+    static final Duration CACHE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    static final int MAX_PAUSE_ATTEMPTS = 3;
+    /** Long enough for a weekly schedule. */
+    static final Duration MAX_MIRROR_IDLE_TIME = Duration.ofDays(8);
+
+    /** Mirrors are kept while this share of the disk is free, but at least and at most these amounts. */
+    static final int HEADROOM_PERCENT = 20;
+
+    static final long MIN_HEADROOM_BYTES = 4L << 30;
+    static final long MAX_HEADROOM_BYTES = 50L << 30;
+
     static final int MAX_REPLACED_COPIES = 10;
     static final int MAX_STDERR_LENGTH = 1000;
 

@@ -7,6 +7,7 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.SupervisedWork;
+import io.stackctl.wire.proto.BackupProgress;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.DumpBackup;
 import java.io.EOFException;
@@ -28,7 +29,13 @@ import org.slf4j.LoggerFactory;
  * Backs up the output of a dump command that runs in a container. The output goes to a file first, because if a pipe
  * broke, restic would save the partial output as a snapshot.
  */
-record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes, Lock pauseLock, DumpBackup command) {
+record Dump(
+        ContainerRuntime runtime,
+        EngineVolumes engine,
+        Processes processes,
+        Lock pauseLock,
+        ProgressMeter progress,
+        DumpBackup command) {
     private static final Logger LOG = LoggerFactory.getLogger(Dump.class);
 
     BackupResult run() throws IOException, RuntimeFailure, InterruptedException {
@@ -49,9 +56,12 @@ record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes,
                                             + " hours"),
                             () -> hangUp(exec));
                 }
+                progress.begin(BackupProgress.Phase.UPLOADING, size);
                 var tags = BackupCommands.tags(command.getTagsList(), time, size);
                 return BackupResult.newBuilder()
-                        .setSnapshot(new Restic(command.getRepository()).backup(scratch.path(), List.of(name), tags))
+                        .setSnapshot(new Restic(command.getRepository())
+                                .withProgress(progress::set)
+                                .backup(scratch.path(), List.of(name), tags))
                         .build();
             });
         }
@@ -81,6 +91,7 @@ record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes,
                     errors.delete(0, Math.max(0, errors.length() - BackupLimits.MAX_STDERR_LENGTH));
                 } else {
                     out.write(bytes);
+                    progress.add(bytes.length);
                 }
             }
         } catch (IOException failure) {

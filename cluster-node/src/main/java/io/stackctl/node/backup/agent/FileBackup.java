@@ -9,9 +9,15 @@ import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.files.TreeDigest;
+import io.stackctl.node.volume.mirror.ConsistentCopy;
+import io.stackctl.node.volume.mirror.CopyFailure;
+import io.stackctl.node.volume.mirror.MirrorSummary;
+import io.stackctl.wire.proto.BackupProgress;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.VolumeBackup;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +29,13 @@ import java.util.concurrent.locks.Lock;
 
 /** Saves the files of volumes as one snapshot. */
 record FileBackup(
-        ContainerRuntime runtime, EngineVolumes engine, UsedVolumes usedVolumes, Lock pauseLock, VolumeBackup command) {
+        ContainerRuntime runtime,
+        EngineVolumes engine,
+        UsedVolumes usedVolumes,
+        Lock pauseLock,
+        BackupCache cache,
+        ProgressMeter progress,
+        VolumeBackup command) {
     /** The prefix of the tag that holds the {@link TreeDigest} of a snapshot's directory. */
     static String treeTag(String directory) {
         return BackupSnapshot.tag("tree", directory + ":");
@@ -31,24 +43,16 @@ record FileBackup(
 
     BackupResult run() throws IOException, RuntimeFailure, InterruptedException {
         var directories = directories();
-        long size = 0;
-        for (var directory : directories.values()) {
-            size += new VolumeDirectory(directory)
-                    .size(BackupLimits.MEASURE_TIMEOUT)
-                    .orElse(0);
-        }
-        try (var scratch = Scratch.create(engine)) {
-            scratch.requireSpace(0);
-            scratch.requireSpace(scratch.hasReflinks() ? 0 : size);
+        try {
             return BackupResult.newBuilder()
-                    .setSnapshot(scratch.runWithSpaceCheck(() -> saveCopy(directories, scratch.path())))
+                    .setSnapshot(saveConsistently(directories))
                     .build();
         } catch (CopyFailure failure) {
             if (!command.getLiveFallback()) {
                 throw failure;
             }
             return BackupResult.newBuilder()
-                    .setSnapshot(saveWithoutPausing(size))
+                    .setSnapshot(saveWithoutPausing(measure(directories)))
                     .addWarnings("the files were saved while in use and may be inconsistent: " + failure.getMessage())
                     .build();
         }
@@ -73,14 +77,42 @@ record FileBackup(
         return directories;
     }
 
-    private String saveCopy(Map<String, Path> directories, Path scratch)
-            throws IOException, RuntimeFailure, InterruptedException {
-        var mirrors = new TreeMap<String, Mirror>();
-        for (var volume : directories.entrySet()) {
-            mirrors.put(volume.getKey(), new Mirror(volume.getValue(), scratch.resolve(volume.getKey())));
+    private static long measure(Map<String, Path> directories) throws IOException, InterruptedException {
+        long size = 0;
+        for (var directory : directories.values()) {
+            size += new VolumeDirectory(directory)
+                    .size(BackupLimits.MEASURE_TIMEOUT)
+                    .orElse(0);
         }
-        var copy =
-                new ConsistentCopy(runtime, engine, pauseLock, mirrors, Duration.ofMillis(command.getMaxPauseMillis()));
+        return size;
+    }
+
+    private String saveConsistently(Map<String, Path> directories)
+            throws IOException, RuntimeFailure, InterruptedException {
+        progress.begin(BackupProgress.Phase.COPYING, 0);
+        MirrorSet set = cache.acquire(engine, directories);
+        try {
+            set.scratch().requireSpace(0);
+            if (!set.isFinished() && !set.sharesBlocks()) {
+                long size = measure(directories);
+                cache.makeRoom(size);
+                set.scratch().requireSpace(size);
+                progress.begin(BackupProgress.Phase.COPYING, size);
+            }
+            return set.scratch().runWithSpaceCheck(() -> saveCopy(set));
+        } finally {
+            cache.release(set);
+        }
+    }
+
+    private String saveCopy(MirrorSet set) throws IOException, RuntimeFailure, InterruptedException {
+        var copy = new ConsistentCopy(
+                runtime,
+                engine,
+                pauseLock,
+                set.mirrors(),
+                Duration.ofMillis(command.getMaxPauseMillis()),
+                progress::add);
         var result = SupervisedWork.call(
                 copy::take,
                 SupervisedWork.deadline(
@@ -90,21 +122,51 @@ record FileBackup(
         var names = List.copyOf(directories().keySet());
         var tags = new ArrayList<>(command.getTagsList());
         long size = 0;
-        for (var name : names) {
-            var tree = TreeDigest.read(scratch.resolve(name));
-            tags.add(treeTag(name) + tree.value());
-            size += tree.bytes();
+        for (var volume : set.finish().entrySet()) {
+            MirrorSummary summary = volume.getValue();
+            tags.add(treeTag(volume.getKey()) + summary.digest());
+            tags.add(BackupSnapshot.tag("disk", volume.getKey() + ":" + summary.diskBytes()));
+            size += summary.bytes();
         }
         tags.add(BackupSnapshot.tag(BackupSnapshot.PAUSE, result.pause().toMillis()));
-        return new Restic(command.getRepository())
-                .backup(scratch, names, BackupCommands.tags(tags, result.time(), size));
+        return beginUpload(size)
+                .withCache(cache.resticCache(engine))
+                .backupChanged(set.scratch().path(), names, BackupCommands.tags(tags, result.time(), size));
+    }
+
+    private Restic beginUpload(long size) {
+        progress.begin(BackupProgress.Phase.UPLOADING, size);
+        return new Restic(command.getRepository()).withProgress(progress::set);
+    }
+
+    /** A live backup reads a bind mount of the directory, in which a nested mount would be an empty directory. */
+    private static void requireNoNestedMount(Path directory) throws IOException {
+        String prefix =
+                directory
+                                .toRealPath()
+                                .toString()
+                                .replace("\\", "\\134")
+                                .replace(" ", "\\040")
+                                .replace("\t", "\\011") + "/";
+        String mounts = new String(Files.readAllBytes(Path.of("/proc/self/mounts")), StandardCharsets.UTF_8);
+        for (String line : mounts.split("\n", -1)) {
+            String[] fields = line.split(" ", -1);
+            if (fields.length > 1 && fields[1].startsWith(prefix)) {
+                throw new IOException(
+                        "no consistent copy could be made, and a live backup would omit the file system at " + fields[1]
+                                + "; make it a volume of its own");
+            }
+        }
     }
 
     private String saveWithoutPausing(long size) throws IOException, RuntimeFailure, InterruptedException {
+        for (Path directory : directories().values()) {
+            requireNoNestedMount(directory);
+        }
         var tags = new ArrayList<>(command.getTagsList());
         tags.add(BackupSnapshot.LIVE);
         try (var scratch = Scratch.create(engine)) {
-            return new Restic(command.getRepository())
+            return beginUpload(size)
                     .backupLive(scratch.path(), directories(), BackupCommands.tags(tags, Instant.now(), size));
         }
     }

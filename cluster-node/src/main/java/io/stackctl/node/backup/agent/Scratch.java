@@ -7,6 +7,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.io.DiskUsage;
 import io.stackctl.node.volume.files.SupervisedWork;
+import io.stackctl.node.volume.mirror.CopyFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +32,23 @@ record Scratch(Path path) implements AutoCloseable {
         return new Scratch(Files.createTempDirectory(VolumeDirectory.locate(engine.directory()), PROCESS_PREFIX));
     }
 
+    /** For data that outlives a command. If possible it is outside the volumes' directory, where a restarted engine would list it. */
+    static Scratch createLasting(EngineVolumes engine) throws IOException, RuntimeFailure {
+        deleteLeftovers(engine);
+        Path volumes = VolumeDirectory.locate(engine.directory());
+        Path dataRoot = volumes.resolveSibling("");
+        return new Scratch(Files.createTempDirectory(
+                new Scratch(volumes).sharesFileSystem(dataRoot) ? dataRoot : volumes, PROCESS_PREFIX));
+    }
+
     static void deleteLeftovers(EngineVolumes engine) throws IOException, RuntimeFailure {
-        try (var entries = Files.newDirectoryStream(VolumeDirectory.locate(engine.directory()), PREFIX + "*")) {
+        Path volumes = VolumeDirectory.locate(engine.directory());
+        deleteLeftovers(engine, volumes);
+        deleteLeftovers(engine, volumes.resolveSibling(""));
+    }
+
+    private static void deleteLeftovers(EngineVolumes engine, Path directory) throws IOException {
+        try (var entries = Files.newDirectoryStream(directory, PREFIX + "*")) {
             for (var entry : entries) {
                 var name = String.valueOf(entry.getFileName());
                 if (NAME.matcher(name).matches() && !name.startsWith(PROCESS_PREFIX)) {

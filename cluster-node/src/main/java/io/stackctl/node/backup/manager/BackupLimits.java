@@ -15,6 +15,11 @@ final class BackupLimits {
     /** The maximum number of scheduled backups and resumed restores that run concurrently for one repository. */
     static final int MAX_JOBS = 4;
 
+    /** How many nodes open a new repository at once, and how long they may take in total. */
+    static final int MAX_NODE_CHECKS = 64;
+
+    static final Duration NODE_CHECK_TIMEOUT = Duration.ofMinutes(2);
+
     /** How often the leader checks which backups are due. */
     static final Duration SCHEDULE_INTERVAL = Duration.ofSeconds(1);
 

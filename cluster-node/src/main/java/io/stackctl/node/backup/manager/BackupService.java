@@ -67,7 +67,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
 
     @Override
     public void addBackupRepository(AddBackupRepositoryRequest request, StreamObserver<VolumeProgress> observer) {
-        withProgress(observer, calls -> RepositoryCalls.add(request, calls.operation()));
+        withProgress(observer, calls -> RepositoryCalls.add(request, runner.nodes(), calls.operation()));
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.stackctl.wire.proto.ResticAccess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /** A backup repository with its decrypted secrets. */
@@ -106,8 +107,15 @@ final class OpenRepository {
     }
 
     void use(AbortCheck guard, Action action) throws StatusException, InterruptedException {
-        var _ = run(guard, () -> {
-            action.run(new Restic(access()));
+        var bytes = new AtomicLong();
+        AbortCheck reporting = () -> {
+            guard.check();
+            if (guard instanceof Operation operation) {
+                operation.reportCopied(bytes.get(), 0);
+            }
+        };
+        var _ = run(reporting, () -> {
+            action.run(new Restic(access()).withProgress(bytes::set));
             return true;
         });
     }

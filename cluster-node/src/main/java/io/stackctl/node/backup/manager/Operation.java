@@ -14,6 +14,7 @@ import io.stackctl.node.volume.manager.ClientProgress;
 import io.stackctl.node.volume.manager.NodeCall;
 import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.volume.VolumeOperations.Outcome;
+import io.stackctl.wire.proto.BackupProgress;
 import io.stackctl.wire.proto.BackupResult;
 import java.util.List;
 import java.util.Objects;
@@ -105,10 +106,31 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
         TimeUnit.NANOSECONDS.sleep(BackupLimits.POLL_INTERVAL.toNanos());
     }
 
-    /** Waits for a node's backup result, skipping its heartbeats, and forwards its warnings. */
+    void reportCopied(long bytes, long expected) throws InterruptedException {
+        if (client.isPresent() && bytes > 0) {
+            client.get().reportCopied(bytes, expected);
+        }
+    }
+
+    private void reportPhase(BackupProgress.Phase phase) throws StatusException, InterruptedException {
+        switch (phase) {
+            case COPYING -> reportStep("  Copying changed files on the node");
+            case UPLOADING -> reportStep("  Uploading to the repository");
+            case UNSPECIFIED, UNRECOGNIZED -> {}
+        }
+    }
+
+    /** Waits for a node's backup result, and forwards its progress and warnings. */
     BackupResult awaitResult(NodeCall call) throws StatusException, InterruptedException {
         var output = call.next();
+        var phase = BackupProgress.Phase.UNSPECIFIED;
         while (!output.hasBackup()) {
+            BackupProgress progress = output.getBackupProgress();
+            if (progress.getPhase() != phase) {
+                phase = progress.getPhase();
+                reportPhase(phase);
+            }
+            reportCopied(output.getCopied(), progress.getExpected());
             output = call.next();
         }
         for (var warning : output.getBackup().getWarningsList()) {

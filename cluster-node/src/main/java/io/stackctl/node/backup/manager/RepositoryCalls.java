@@ -11,6 +11,7 @@ import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.api.BackupMessages;
 import io.stackctl.node.volume.manager.ChangeVolumes;
 import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.node.volume.manager.VolumeNodes;
 import io.stackctl.spec.backup.BackupPolicy;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.volume.VolumeReasons;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 final class RepositoryCalls {
     private RepositoryCalls() {}
 
-    static void add(AddBackupRepositoryRequest request, Operation operation)
+    static void add(AddBackupRepositoryRequest request, VolumeNodes nodes, Operation operation)
             throws StatusException, InterruptedException {
         var name = request.getName();
         BackupRepository.Mode mode;
@@ -50,6 +51,7 @@ final class RepositoryCalls {
         }
         var prepared = OpenRepository.run(
                 operation, () -> Restic.prepare(request.getAccess(), mode == BackupRepository.Mode.READ_ONLY));
+        new RepositoryReachability(nodes, prepared, operation).check();
         var added = new OpenRepository(
                         name,
                         BackupRepositorySecrets.newBuilder()

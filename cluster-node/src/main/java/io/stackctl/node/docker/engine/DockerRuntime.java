@@ -57,8 +57,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,7 +81,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
     private final SharedVolumes sharedVolumes;
     private final Owner owner;
-    private final Set<String> paused = ConcurrentHashMap.newKeySet();
+    private final BackupPauses paused;
     private final LogRotation rotation = new LogRotation(Path.of("/proc"));
     private final EngineNetworks networks;
     private final LegacyMacInterfaces interfaces;
@@ -91,6 +89,11 @@ public final class DockerRuntime implements ContainerRuntime {
 
     /** {@code address} is a URI such as {@code unix:///var/run/docker.sock}. Does not contact the engine. */
     public DockerRuntime(URI address, Owner owner) {
+        this(address, owner, new BackupPauses());
+    }
+
+    public DockerRuntime(URI address, Owner owner, BackupPauses paused) {
+        this.paused = paused;
         this.http = new EngineHttp(address);
         this.clientHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
         this.stopHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
@@ -344,7 +347,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public boolean isPausedByDaemon(String container) {
-        return paused.contains(container);
+        return paused.wasPausedSince(container, System.nanoTime());
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Pauses containers, with a guard process that resumes them if the daemon does not. Used by one thread. */
@@ -29,25 +28,28 @@ final class GuardedPause implements ContainerRuntime.Pause {
     private static final int GUARD_ATTEMPTS = 300;
 
     private final EngineHttp http;
-    private final Set<String> paused;
+    private final BackupPauses paused;
     private final Process guard;
     private final List<String> requested = new ArrayList<>();
     private boolean needsGuard;
 
-    private GuardedPause(EngineHttp http, Set<String> paused, Process guard) {
+    private GuardedPause(EngineHttp http, BackupPauses paused, Process guard) {
         this.http = http;
         this.paused = paused;
         this.guard = guard;
     }
 
-    /** Pauses the containers. They are added to the set {@code paused} until they resume. */
-    static GuardedPause begin(EngineHttp http, Set<String> paused, List<String> containers, Duration limit)
+    /** Pauses the containers, and records that in {@code paused}. */
+    static GuardedPause begin(EngineHttp http, BackupPauses paused, List<String> containers, Duration limit)
             throws RuntimeFailure {
         var pause = new GuardedPause(http, paused, startGuard(http.address(), containers, limit));
         try {
             for (var container : containers) {
+                paused.begin(
+                        container,
+                        http.call(
+                                EngineCall.get("containers", container, "json").withTimeout(CALL_TIMEOUT)));
                 pause.requested.add(container);
-                paused.add(container);
                 http.call(EngineCall.post("containers", container, "pause").withTimeout(CALL_TIMEOUT));
             }
             return pause;
@@ -55,7 +57,7 @@ final class GuardedPause implements ContainerRuntime.Pause {
             // Without a response, the pause may still take effect later, so let the guard resume the containers.
             pause.needsGuard = failure.unreachable() || Thread.currentThread().isInterrupted();
             if (failure.kind() == RuntimeFailure.Kind.CONFLICT) {
-                paused.remove(pause.requested.removeLast());
+                paused.end(pause.requested.removeLast());
             }
             pause.close();
             throw failure;
@@ -101,7 +103,7 @@ final class GuardedPause implements ContainerRuntime.Pause {
         boolean interrupted = Thread.interrupted();
         for (var container : requested) {
             needsGuard |= !resume(http, container);
-            paused.remove(container);
+            paused.end(container);
         }
         requested.clear();
         try (var pipe = guard.getOutputStream()) {

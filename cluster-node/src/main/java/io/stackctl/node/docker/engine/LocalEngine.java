@@ -89,12 +89,17 @@ public final class LocalEngine implements AutoCloseable {
         return http.find(EngineCall.get("networks", nameOrId).withTimeout(EngineLimits.DESCRIBE_TIMEOUT));
     }
 
+    public Optional<JsonNode> container(String id) throws RuntimeFailure {
+        return http.find(EngineCall.get("containers", id, "json").withTimeout(EngineLimits.DESCRIBE_TIMEOUT));
+    }
+
     public void removeNetwork(String id) throws RuntimeFailure {
         http.call(EngineCall.delete("networks", id));
     }
 
     /**
      * Sends a client's GET request and edits each object of the response, which is one object or an array of them.
+     * An object that the edit empties is omitted.
      *
      * @param version the client's API version; empty for the engine's newest
      * @return the edited objects as JSON
@@ -115,6 +120,9 @@ public final class LocalEngine implements AutoCloseable {
             while (objects.hasNextValue()) {
                 var object = objects.nextValue();
                 edit.accept(object);
+                if (object.isEmpty()) {
+                    continue;
+                }
                 edited.add(object.toString());
                 size += edited.getLast().length();
                 if (size > EngineLimits.MAX_REWRITTEN_RESPONSE_CHARS) {

@@ -1,6 +1,7 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.engine.BackupPauses;
 import io.stackctl.node.docker.engine.LocalEngine;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
@@ -30,7 +31,8 @@ public final class SwarmEndpoints implements Endpoints {
         ApiResponse handle(ApiRequest request) throws ApiException, InterruptedException;
     }
 
-    public SwarmEndpoints(Cluster cluster, Changes changes, SwarmChanges swarm, Logs logs, LocalEngine engine) {
+    public SwarmEndpoints(
+            Cluster cluster, Changes changes, SwarmChanges swarm, Logs logs, LocalEngine engine, BackupPauses pauses) {
         this.engine = engine;
         var networks = new NetworkResolver(cluster, engine);
         this.groups = List.of(
@@ -39,7 +41,7 @@ public final class SwarmEndpoints implements Endpoints {
                 new NetworkCalls(cluster, changes, engine, networks),
                 new NetworkPrune(cluster, changes, engine, networks),
                 new ContainerCalls(networks),
-                new ContainerReads(cluster, engine),
+                new ContainerReads(cluster, engine, pauses),
                 new ServiceWrites(cluster, changes),
                 new ContentWrites(cluster, changes),
                 new NodeWrites(cluster, changes),

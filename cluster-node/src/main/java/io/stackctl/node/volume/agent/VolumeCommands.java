@@ -26,6 +26,7 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCommands.class);
 
     private static final Duration CLEANUP_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final ManagerLink link;
     private final ContainerRuntime runtime;
@@ -70,6 +71,21 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
         running.values().forEach(Thread::interrupt);
     }
 
+    /** If the daemon exits before the mirrors are deleted, its next start deletes the rest. */
+    @Override
+    public void close() {
+        cancelAll();
+        try {
+            var _ = Thread.ofPlatform()
+                    .daemon()
+                    .name("backup-cleanup")
+                    .start(backups::close)
+                    .join(CLOSE_TIMEOUT);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private void run(ExecRequest request) {
         try (var stream = link.openCommand()) {
             if (stream.send(ExecOutput.newBuilder()
@@ -98,6 +114,7 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
             }
             var engine = runtime.volumes().orElseThrow(() -> new IOException("the node's runtime has no volumes"));
             var access = new VolumeAccess(engine, used, direct, stream);
+            discardMirrors(command);
             switch (command.getKindCase()) {
                 case LIST -> {
                     if (command.getList().getIntact()) {
@@ -110,6 +127,7 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
                 case REMOVE -> withVolumeLock(command.getRemove(), () -> access.remove(command.getRemove()));
                 case ACCEPT -> withVolumeLock(command.getAccept(), () -> used.recordAsOriginal(command.getAccept()));
                 case BACKUP -> backups.backup(command.getBackup(), stream);
+                case CHECK_REPOSITORY -> backups.checkRepository(command.getCheckRepository(), stream);
                 case DUMP -> backups.dump(command.getDump(), stream);
                 case RESTORE ->
                     withVolumeLock(command.getRestore().getName(), () -> backups.restore(command.getRestore(), stream));
@@ -120,6 +138,17 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
             return ExecOutput.newBuilder()
                     .setRefused(String.valueOf(failure.getMessage()))
                     .build();
+        }
+    }
+
+    /** Incoming data may need the mirrors' space. A volume that is removed or moved away needs no mirror. */
+    private void discardMirrors(VolumeCommand command) {
+        if (command.hasWrite()) {
+            backups.discardAllMirrors();
+        } else if (command.hasRemove()) {
+            backups.discardMirror(command.getRemove());
+        } else if (command.getRead().getTree()) {
+            backups.discardMirror(command.getRead().getName());
         }
     }
 

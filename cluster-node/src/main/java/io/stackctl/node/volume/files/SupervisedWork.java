@@ -12,6 +12,9 @@ import java.util.concurrent.Semaphore;
 public final class SupervisedWork {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
+    /** Enough to recurse into the deepest directory tree. */
+    private static final long STACK_BYTES = 8 << 20;
+
     private SupervisedWork() {}
 
     /** Work that ends when it is interrupted or aborted. */
@@ -34,7 +37,11 @@ public final class SupervisedWork {
      */
     public static <T> T call(Work<T> work, Check check, Runnable abort) throws IOException, InterruptedException {
         var task = new FutureTask<>(work::run);
-        var thread = Thread.ofPlatform().daemon().name("volume-work").start(task);
+        var thread = Thread.ofPlatform()
+                .daemon()
+                .name("volume-work")
+                .stackSize(STACK_BYTES)
+                .start(task);
         try {
             while (!thread.join(POLL_INTERVAL)) {
                 check.run();

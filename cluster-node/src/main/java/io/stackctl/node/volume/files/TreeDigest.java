@@ -27,13 +27,18 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
     private long sum;
     private long bytes;
 
-    private TreeDigest(Path root) {
-        this.prefixLength = name(root).length();
+    private TreeDigest(int prefixLength) {
+        this.prefixLength = prefixLength;
         try {
             this.hash = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException required) {
             throw new IllegalStateException(required);
         }
+    }
+
+    /** For a caller that walks the tree itself, and calls {@link #add}. */
+    public static TreeDigest empty() {
+        return new TreeDigest(0);
     }
 
     public static String of(Path directory) throws IOException {
@@ -54,7 +59,7 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
     public static TreeDigest read(Path directory) throws IOException {
         // Append "." so that the walk enters the directory even if it is a symbolic link.
         var root = directory.resolve(".");
-        var digest = new TreeDigest(root);
+        var digest = new TreeDigest(name(root).length());
         Files.walkFileTree(root, digest);
         return digest;
     }
@@ -77,19 +82,32 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
             throw new InterruptedIOException("interrupted");
         }
         var unix = Files.readAttributes(file, "unix:mode,uid,gid", LinkOption.NOFOLLOW_LINKS);
-        // Skip sockets: an archive cannot hold them, and they are useless without their process.
-        if (unix.get("mode") instanceof Integer mode && (mode & FILE_TYPE_MASK) != SOCKET) {
+        if (unix.get("mode") instanceof Integer mode
+                && unix.get("uid") instanceof Integer uid
+                && unix.get("gid") instanceof Integer gid) {
             // Strip the trailing slash that a URI has if a link points to a directory, because whether it does can
             // differ between hosts.
-            var entry =
-                    name(file).substring(prefixLength).replaceFirst("/$", "") + " " + mode + " " + unix.get("uid") + " "
-                            + unix.get("gid") + " " + (basic.isRegularFile() ? basic.size() : 0) + " "
-                            + (basic.isSymbolicLink() ? Files.readSymbolicLink(file) : "");
-            sum += ByteBuffer.wrap(hash.digest(entry.getBytes(StandardCharsets.UTF_8)))
-                    .getLong();
-            entries++;
-            bytes += basic.isRegularFile() ? basic.size() : 0;
+            add(
+                    name(file).substring(prefixLength).replaceFirst("/$", ""),
+                    mode,
+                    uid,
+                    gid,
+                    basic.isRegularFile() ? basic.size() : 0,
+                    basic.isSymbolicLink() ? Files.readSymbolicLink(file).toString() : "");
         }
         return FileVisitResult.CONTINUE;
+    }
+
+    /** Adds an entry. {@code path} is relative to the root and URI-encoded. Only regular files have a size. */
+    public void add(String path, int mode, int uid, int gid, long size, String linkTarget) {
+        // Skip sockets: an archive cannot hold them, and they are useless without their process.
+        if ((mode & FILE_TYPE_MASK) == SOCKET) {
+            return;
+        }
+        var entry = path + " " + mode + " " + uid + " " + gid + " " + size + " " + linkTarget;
+        sum += ByteBuffer.wrap(hash.digest(entry.getBytes(StandardCharsets.UTF_8)))
+                .getLong();
+        entries++;
+        bytes += size;
     }
 }

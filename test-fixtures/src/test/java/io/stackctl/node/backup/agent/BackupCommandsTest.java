@@ -129,6 +129,8 @@ class BackupCommandsTest {
     @AfterEach
     void noTemporaryFilesRemain() {
         var left = shell("ls");
+        commands.close();
+        left += shell("ls ..");
         runtime.close();
         engine.clear();
         assertThat(left).doesNotContain("scratch");
@@ -209,7 +211,7 @@ class BackupCommandsTest {
 
     @Test
     void aPauseOverItsLimitEndsTheBackup() throws Exception {
-        var writer = run("-v slow:/a", "sleep 999");
+        var writer = run("-v slow:/a", "while :; do echo >> /a/n; usleep 1000; done");
         assertThatThrownBy(() -> backup(Duration.ofMillis(1), false, "slow")).hasMessageContaining("pause limit");
         assertThat(status(writer)).isEqualTo("running");
         assertThat(new Restic(repository).snapshots(List.of())).isEmpty();
@@ -217,8 +219,9 @@ class BackupCommandsTest {
 
     @Test
     void aWriterThatWasNotPausedIsNoticed() {
-        shell("docker volume create busy");
-        run("-v $PWD/busy/_data:/a", "while :; do echo > /a/n; done");
+        // The file is large, so that the writer gets to run while it is copied.
+        shell("docker volume create busy; head -c 100M /dev/zero > busy/_data/n");
+        run("-v $PWD/busy/_data:/a", "while :; do echo >> /a/n; done");
         assertThatThrownBy(() -> backup(LIMIT, false, "busy")).hasMessageContaining("kept changing");
     }
 
@@ -237,6 +240,61 @@ class BackupCommandsTest {
         assertThat(snapshot.tags()).contains(BackupSnapshot.LIVE);
         restore(snapshot, "large", "large", true);
         assertThat(data("large/_data/link")).isSymbolicLink().hasSize(9 << 20);
+    }
+
+    @Test
+    void unchangedFilesAreNotCopiedAgainAndNeedNoPause() throws Exception {
+        run("-v quiet:/a", "sleep 999");
+        shell("cd quiet/_data; echo 1 > same; echo 1 > edited; touch -r same edited");
+        backup(LIMIT, false, "quiet");
+        assertThat(backup(Duration.ofMillis(1), false, "quiet").tags()).contains("pause=0");
+        var describeCopy = "stat -c '%n %i %z' ../*scratch*/quiet/same";
+        var before = shell(describeCopy);
+
+        shell("cd quiet/_data; echo 2 > edited; touch -r same edited");
+        restore(backup(LIMIT, false, "quiet"), "quiet", "second", true);
+
+        assertThat(shell(describeCopy)).isEqualTo(before);
+        assertThat(shell("cat second/_data/same second/_data/edited")).isEqualTo("1\n2");
+
+        shell("rm ../*scratch*/quiet/same");
+        restore(backup(LIMIT, false, "quiet"), "quiet", "third", true);
+        assertThat(data("third/_data/same")).hasContent("1");
+    }
+
+    @Test
+    void aKeptMirrorGivesWayToOtherDataAndGoesWithItsVolume() throws Exception {
+        shell("mount -t tmpfs -o size=8g roomy $PWD");
+        try {
+            for (var event : List.of("docker volume rm kept", "mount -o remount,size=3g $PWD")) {
+                shell("docker volume create kept");
+                backup(LIMIT, false, "kept");
+                assertThat(shell("ls")).contains("scratch");
+                shell(event);
+                Await.until(
+                        "the mirror is gone after " + event,
+                        LIMIT,
+                        () -> !shell("ls").contains("scratch"));
+            }
+            backup(LIMIT, false, "kept");
+            assertThat(shell("ls; docker volume rm kept")).doesNotContain("scratch");
+        } finally {
+            shell("umount -l $PWD");
+        }
+    }
+
+    @Test
+    void aNestedFileSystemIsSavedOrNamed() throws Exception {
+        run("-v outer:/a", "sleep 999");
+        shell("cd outer/_data; mkdir media; mount -t tmpfs inner media; echo photo > media/photo");
+        try {
+            restore(backup(LIMIT, false, "outer"), "outer", "flat", true);
+            assertThatThrownBy(() -> backup(Duration.ofMillis(1), true, "outer"))
+                    .hasMessageContaining("outer/_data/media");
+        } finally {
+            shell("umount outer/_data/media");
+        }
+        assertThat(data("flat/_data/media/photo")).hasContent("photo");
     }
 
     @Test

@@ -1,12 +1,12 @@
-package io.stackctl.node.backup.agent;
+package io.stackctl.node.volume.mirror;
 
 import java.io.IOException;
 
 /** No consistent local copy can be made, for lack of space or time, or because the files keep changing. */
-final class CopyFailure extends IOException {
+public final class CopyFailure extends IOException {
     private static final long serialVersionUID = 1;
 
-    CopyFailure(String message) {
+    public CopyFailure(String message) {
         super(message);
     }
 }

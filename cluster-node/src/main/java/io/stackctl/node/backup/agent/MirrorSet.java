@@ -1,0 +1,115 @@
+package io.stackctl.node.backup.agent;
+
+import io.stackctl.node.volume.mirror.Mirror;
+import io.stackctl.node.volume.mirror.MirrorSummary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The mirrors of the volumes that are saved together, in one directory. */
+final class MirrorSet implements AutoCloseable {
+    private final Scratch scratch;
+    private final Map<String, Path> sources;
+    private final Map<String, Mirror> mirrors = new TreeMap<>();
+    private final List<Object> sourceInodes;
+    private long diskBytes;
+    private long usedAtNanos;
+
+    /** Takes ownership of {@code scratch}. */
+    MirrorSet(Scratch scratch, Map<String, Path> sources) throws IOException {
+        this.scratch = scratch;
+        this.sources = sources;
+        try {
+            this.sourceInodes = inodes(sources);
+            for (var source : sources.entrySet()) {
+                mirrors.put(
+                        source.getKey(),
+                        new Mirror(source.getValue(), scratch.path().resolve(source.getKey())));
+            }
+        } catch (IOException failure) {
+            close();
+            throw failure;
+        }
+    }
+
+    private static List<Object> inodes(Map<String, Path> directories) throws IOException {
+        var inodes = new ArrayList<Object>();
+        for (Path directory : directories.values()) {
+            inodes.add(Files.readAttributes(directory, "unix:dev,ino"));
+        }
+        return inodes;
+    }
+
+    Scratch scratch() {
+        return scratch;
+    }
+
+    Map<String, Path> sources() {
+        return sources;
+    }
+
+    Map<String, Mirror> mirrors() {
+        return mirrors;
+    }
+
+    /** Whether the mirrors are reflinks of the volumes, and so need little space. */
+    boolean sharesBlocks() throws IOException, InterruptedException {
+        for (Path source : sources.values()) {
+            if (!scratch.sharesFileSystem(source)) {
+                return false;
+            }
+        }
+        return scratch.hasReflinks();
+    }
+
+    long diskBytes() {
+        return diskBytes;
+    }
+
+    Map<String, MirrorSummary> finish() throws IOException, InterruptedException {
+        var summaries = new TreeMap<String, MirrorSummary>();
+        for (var mirror : mirrors.entrySet()) {
+            summaries.put(mirror.getKey(), mirror.getValue().finish());
+        }
+        diskBytes = sharesBlocks()
+                ? 0
+                : summaries.values().stream()
+                        .mapToLong(MirrorSummary::diskBytes)
+                        .sum();
+        usedAtNanos = System.nanoTime();
+        return summaries;
+    }
+
+    boolean isFinished() {
+        return mirrors.values().stream().allMatch(Mirror::isFinished);
+    }
+
+    boolean isIntact() throws InterruptedException {
+        for (var mirror : mirrors.values()) {
+            if (!mirror.isIntact()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether a volume was removed or replaced, or is no longer backed up. */
+    boolean isObsolete() {
+        try {
+            return System.nanoTime() - usedAtNanos > BackupLimits.MAX_MIRROR_IDLE_TIME.toNanos()
+                    || !inodes(sources).equals(sourceInodes);
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    @Override
+    public void close() {
+        mirrors.values().forEach(Mirror::close);
+        scratch.close();
+    }
+}

@@ -1,0 +1,220 @@
+package io.stackctl.node.volume.mirror;
+
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.volume.files.SupervisedWork;
+import io.stackctl.node.volume.mirror.MirrorPass.Mode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.function.LongConsumer;
+
+/**
+ * Brings the local copies (mirrors) of several volumes to one consistent point in time. Only if the files keep
+ * changing does it pause the containers that write to the volumes.
+ *
+ * @param pauseLock held during a pause, because two backups may involve the same container
+ * @param progress receives the length of each block that is read
+ */
+public record ConsistentCopy(
+        ContainerRuntime runtime,
+        EngineVolumes engine,
+        Lock pauseLock,
+        Map<String, Mirror> mirrors,
+        Duration maxPause,
+        LongConsumer progress) {
+    /**
+     * File timestamps lag behind the clock by up to one kernel timer tick, so the final copy waits this long before it
+     * starts.
+     */
+    private static final Duration KERNEL_TICK = Duration.ofMillis(15);
+
+    /** After a pass that copied for less than this, another one would not shorten the pause much. */
+    private static final Duration SHORT_COPY = Duration.ofMillis(250);
+
+    /** From this many files on, scanning them all would prolong the pause noticeably. */
+    private static final int MANY_FILES = 20_000;
+
+    private static final int MAX_LIVE_PASSES = 4;
+    private static final int MAX_PAUSES = 4;
+    private static final int MAX_ACTIVE_ONLY_PAUSES = 2;
+    private static final int MAX_TIMEOUTS = 2;
+
+    /** {@code pause} is the longest one, if there were several. */
+    public record Result(Instant time, Duration pause) {}
+
+    private record LivePass(Instant start, MirrorPass.Result found) {}
+
+    /** {@code time} is empty if the copy is not consistent. */
+    private record Attempt(Optional<Instant> time, Duration pause, boolean timedOut) {}
+
+    public Result take() throws IOException, RuntimeFailure, InterruptedException {
+        Duration longestPause = Duration.ZERO;
+        int timeouts = 0;
+        for (int number = 1; number <= MAX_PAUSES; number++) {
+            LivePass live = catchUp();
+            if (live.found().exact()) {
+                return new Result(live.start(), longestPause);
+            }
+            boolean activeOnly = live.found().entries() >= MANY_FILES && number <= MAX_ACTIVE_ONLY_PAUSES;
+            Attempt attempt = attempt(activeOnly ? Mode.PAUSED_ACTIVE_ONLY : Mode.PAUSED, number == MAX_PAUSES);
+            longestPause = Collections.max(List.of(longestPause, attempt.pause()));
+            if (attempt.time().isPresent() && (!activeOnly || skippedDirectoriesAreUnchanged())) {
+                return new Result(attempt.time().get(), longestPause);
+            }
+            timeouts += attempt.timedOut() ? 1 : 0;
+            if (timeouts == MAX_TIMEOUTS) {
+                break;
+            }
+        }
+        if (timeouts > 0) {
+            throw pauseTooLong();
+        }
+        throw new CopyFailure(
+                "the files kept changing while their containers were paused; stop the host process or the restarting container that writes to them");
+    }
+
+    /** Copies while the containers run, for as long as that may avoid or shorten a pause. */
+    private LivePass catchUp() throws IOException, RuntimeFailure, InterruptedException {
+        Duration previousCopyTime = ChronoUnit.FOREVER.getDuration();
+        for (int number = 1; ; number++) {
+            var pass = new LivePass(Instant.now(), update(Mode.LIVE));
+            MirrorPass.Result found = pass.found();
+            if (found.exact() || number == MAX_LIVE_PASSES) {
+                return pass;
+            }
+            boolean allSettled = found.settlesAt().equals(Instant.MIN);
+            boolean willSettle =
+                    !allSettled && !found.changed() && !found.settlesAt().equals(Instant.MAX);
+            boolean converging = found.copyTime().compareTo(SHORT_COPY) > 0
+                    && found.copyTime().multipliedBy(2).compareTo(previousCopyTime) < 0;
+            if (willSettle && !activeWriters().isEmpty()) {
+                TimeUnit.NANOSECONDS.sleep(
+                        Duration.between(Instant.now(), found.settlesAt()).toNanos());
+            } else if (!allSettled && !converging) {
+                return pass;
+            }
+            previousCopyTime = found.copyTime();
+        }
+    }
+
+    private MirrorPass.Result update(Mode mode) throws IOException, InterruptedException {
+        MirrorPass.Result total = MirrorPass.Result.EMPTY;
+        for (var mirror : mirrors.values()) {
+            total = total.plus(mirror.update(mode, progress));
+        }
+        return total;
+    }
+
+    private Attempt attempt(Mode mode, boolean last) throws IOException, RuntimeFailure, InterruptedException {
+        pauseLock.lockInterruptibly();
+        try {
+            List<String> writers = activeWriters();
+            return writers.isEmpty()
+                    ? new Attempt(completeMirrors(mode, writers), Duration.ZERO, false)
+                    : pauseAndCopy(mode, writers);
+        } catch (RuntimeFailure failure) {
+            // The engine refuses to pause a container that has just exited or is restarting.
+            if (failure.unreachable()) {
+                throw failure;
+            }
+            if (last) {
+                throw new CopyFailure("cannot pause the containers: " + failure.text());
+            }
+            return new Attempt(Optional.empty(), Duration.ZERO, false);
+        } finally {
+            pauseLock.unlock();
+        }
+    }
+
+    private Attempt pauseAndCopy(Mode mode, List<String> writers)
+            throws IOException, RuntimeFailure, InterruptedException {
+        long startedAt = System.nanoTime();
+        Optional<Instant> instant;
+        try (var pause = runtime.pause(writers, maxPause)) {
+            requireTimeLeft(startedAt);
+            instant = SupervisedWork.call(
+                    () -> completeMirrors(mode, writers), () -> requireTimeLeft(startedAt), pause::close);
+        } catch (CopyFailure failure) {
+            if (elapsedSince(startedAt).compareTo(maxPause) <= 0) {
+                throw failure;
+            }
+            return new Attempt(Optional.empty(), elapsedSince(startedAt), true);
+        }
+        return new Attempt(instant, elapsedSince(startedAt), false);
+    }
+
+    private void requireTimeLeft(long pausedAt) throws CopyFailure {
+        if (elapsedSince(pausedAt).compareTo(maxPause) > 0) {
+            throw pauseTooLong();
+        }
+    }
+
+    private CopyFailure pauseTooLong() {
+        return new CopyFailure("the changed files could not be copied within the pause limit of " + maxPause.toMillis()
+                + " ms; raise the limit in x-backup, or back up a dump");
+    }
+
+    /**
+     * Returns the point in time that the mirrors capture; empty if a container started or resumed, or another process
+     * wrote to a volume.
+     */
+    private Optional<Instant> completeMirrors(Mode mode, List<String> paused)
+            throws IOException, RuntimeFailure, InterruptedException {
+        var instant = Instant.now();
+        TimeUnit.NANOSECONDS.sleep(KERNEL_TICK.toNanos());
+        boolean written = update(mode).lastWrite().isAfter(instant);
+        return written || anyWriterRan(paused) ? Optional.empty() : Optional.of(instant);
+    }
+
+    private boolean skippedDirectoriesAreUnchanged() throws IOException, InterruptedException {
+        for (var mirror : mirrors.values()) {
+            if (!mirror.skippedDirectoriesAreUnchanged()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean anyWriterRan(List<String> paused) throws RuntimeFailure {
+        for (var container : paused) {
+            // Stopping a paused container unpauses it, and it may then write through mmap and exit.
+            if (runtime.inspect(container).filter(ContainerState::paused).isEmpty()) {
+                return true;
+            }
+        }
+
+        return !activeWriters().isEmpty();
+    }
+
+    /** Omits paused containers, so that a container that an operator has paused is not unpaused after the backup. */
+    private List<String> activeWriters() throws RuntimeFailure {
+        var writers = new TreeSet<String>();
+        for (var volume : mirrors.keySet()) {
+            for (var user : engine.mountingContainers(volume)) {
+                if (user.readWrite()
+                        && !user.ended()
+                        && runtime.inspect(user.id())
+                                .filter(state -> state.pid() > 0 && !state.paused())
+                                .isPresent()) {
+                    writers.add(user.id());
+                }
+            }
+        }
+        return List.copyOf(writers);
+    }
+
+    private static Duration elapsedSince(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
+    }
+}

@@ -1,0 +1,170 @@
+package io.stackctl.node.volume.mirror;
+
+import io.stackctl.node.volume.mirror.Libc.Function;
+import io.stackctl.node.volume.mirror.Libc.SystemCall;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/** Makes one file equal to another, and writes only the blocks that differ. */
+final class FileCopier {
+    private static final int FICLONE = 0x40049409;
+    private static final int SEEK_DATA = 3;
+    private static final int SEEK_HOLE = 4;
+    private static final int PUNCH_HOLE_KEEP_SIZE = 3;
+    private static final int SYNC_WRITE_AND_WAIT = 7;
+
+    /** The host assigns this attribute, and may refuse to change it. */
+    private static final String SELINUX_LABEL = "security.selinux";
+
+    private final Libc libc;
+    private final Libc.Buffer oldBlock;
+    private final LongConsumer progress;
+
+    FileCopier(Libc libc, LongConsumer progress) {
+        this.libc = libc;
+        this.oldBlock = libc.allocate(Libc.BUFFER_BYTES);
+        this.progress = progress;
+    }
+
+    /** Writes back the file's dirty pages. A write through mmap updates the ctime only if its page is clean. */
+    void flush(OpenFile file) throws IOException {
+        libc.call(Function.SYNC_FILE_RANGE, file.descriptor(), 0, 0, SYNC_WRITE_AND_WAIT);
+    }
+
+    void copyContent(OpenFile source, long size, OpenFile target) throws IOException, InterruptedException {
+        long oldSize = target.status().size();
+        if (oldSize > size) {
+            libc.call(Function.FTRUNCATE, target.descriptor(), size);
+        }
+        if (libc.attempt(Function.IOCTL, target.descriptor(), FICLONE, source.descriptor()) == 0) {
+            progress.accept(size);
+            return;
+        }
+        for (long position = 0; position < size; ) {
+            long start = seek(source, position, SEEK_DATA, size);
+            if (start > position && position < oldSize) {
+                erase(target, position, start);
+            }
+            if (start == size) {
+                libc.call(Function.FTRUNCATE, target.descriptor(), size);
+                return;
+            }
+            position = Math.max(start + 1, seek(source, start, SEEK_HOLE, size));
+            copyRange(source, target, start, position, oldSize);
+        }
+    }
+
+    private long seek(OpenFile file, long position, int kind, long size) {
+        long result = libc.attempt(Function.LSEEK, file.descriptor(), position, kind);
+        if (result >= position) {
+            return Math.min(result, size);
+        }
+        // Any other error means that the file system does not report holes.
+        return result == -Libc.ENXIO || kind == SEEK_HOLE ? size : position;
+    }
+
+    private void erase(OpenFile file, long start, long end) throws IOException {
+        if (libc.attempt(Function.FALLOCATE, file.descriptor(), PUNCH_HOLE_KEEP_SIZE, start, end - start) < 0) {
+            libc.call(Function.FTRUNCATE, file.descriptor(), start);
+        }
+    }
+
+    private void copyRange(OpenFile source, OpenFile target, long start, long end, long oldSize)
+            throws IOException, InterruptedException {
+        Libc.Buffer block = libc.buffer;
+        for (long position = start; position < end; ) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            long length = libc.call(
+                    Function.PREAD,
+                    source.descriptor(),
+                    block.address(),
+                    Math.min(end - position, Libc.BUFFER_BYTES),
+                    position);
+            if (length == 0) {
+                // The file has shrunk, so it has a new version and is copied again.
+                return;
+            }
+            boolean same = position < oldSize
+                    && libc.call(Function.PREAD, target.descriptor(), oldBlock.address(), length, position) == length
+                    && libc.equal(block, oldBlock, length);
+            position +=
+                    same ? length : libc.call(Function.PWRITE, target.descriptor(), block.address(), length, position);
+            progress.accept(length);
+        }
+    }
+
+    /** Creates a symbolic link, device, pipe or socket. */
+    void copySpecial(OpenFile source, FileStatus status, OpenFile directory, String name) throws IOException {
+        if (status.isSymbolicLink()) {
+            libc.call(
+                    Function.SYMLINKAT, libc.string(source.linkTarget("")), directory.descriptor(), libc.string(name));
+        } else {
+            libc.call(
+                    Function.SYSCALL,
+                    SystemCall.MKNODAT.number,
+                    directory.descriptor(),
+                    libc.string(name),
+                    status.mode(),
+                    status.specialDevice());
+        }
+        try (var target = directory.pin(name).orElseThrow(() -> new IOException("its copy was deleted"))) {
+            copyMetadata(source, status, target);
+        }
+    }
+
+    /** The owner comes first, because changing it clears capabilities and the setuid bit. */
+    void copyMetadata(OpenFile source, FileStatus status, OpenFile target) throws IOException {
+        libc.call(
+                Function.FCHOWNAT,
+                target.descriptor(),
+                libc.string(""),
+                status.uid(),
+                status.gid(),
+                OpenFile.AT_EMPTY_PATH);
+        copyAttributes(source.path(), target.path());
+        if (!status.isSymbolicLink()) {
+            libc.call(Function.CHMOD, libc.string(target.path()), status.permissions());
+        }
+        libc.buffer.bytes().asLongBuffer().put(new long[] {
+            status.mtimeSeconds(), status.mtimeNanos(), status.mtimeSeconds(), status.mtimeNanos()
+        });
+        libc.call(Function.UTIMENSAT, OpenFile.AT_FDCWD, libc.string(target.path()), libc.buffer.address(), 0);
+    }
+
+    private void copyAttributes(String source, String target) throws IOException {
+        // Even a new file can have attributes: it inherits its directory's default ACL.
+        for (String name : attributeNames(target)) {
+            checkAttribute(name, libc.attempt(Function.REMOVEXATTR, libc.string(target), libc.string(name)));
+        }
+        for (String name : attributeNames(source)) {
+            long result = libc.attempt(
+                    Function.GETXATTR,
+                    libc.string(source),
+                    libc.string(name),
+                    libc.buffer.address(),
+                    Libc.BUFFER_BYTES);
+            if (result >= 0) {
+                result = libc.attempt(
+                        Function.SETXATTR, libc.string(target), libc.string(name), libc.buffer.address(), result, 0);
+            }
+            checkAttribute(name, result);
+        }
+    }
+
+    private void checkAttribute(String name, long result) throws IOException {
+        if (result != -Libc.ENOTSUP && result != -Libc.ENODATA && !name.equals(SELINUX_LABEL)) {
+            libc.require(result);
+        }
+    }
+
+    private List<String> attributeNames(String path) throws IOException {
+        long length = libc.attempt(Function.LISTXATTR, libc.string(path), libc.buffer.address(), Libc.BUFFER_BYTES);
+        if (length == 0 || length == -Libc.ENOTSUP) {
+            return List.of();
+        }
+        return List.of(libc.buffer.string(0, (int) libc.require(length)).split("\0"));
+    }
+}

@@ -1,0 +1,71 @@
+package io.stackctl.node.volume.mirror;
+
+import java.nio.ByteBuffer;
+import java.time.Instant;
+
+/** A file's metadata. {@code specialDevice} is what a device file refers to, encoded for {@code mknod}. */
+record FileStatus(
+        int links,
+        int uid,
+        int gid,
+        int mode,
+        long inode,
+        long size,
+        long allocatedBytes,
+        Instant ctime,
+        long mtimeSeconds,
+        int mtimeNanos,
+        long specialDevice,
+        long device) {
+    private static final int TYPE_MASK = 0170000;
+
+    /** Decodes {@code struct statx}, which has the same layout on every architecture. */
+    static FileStatus read(ByteBuffer struct) {
+        long major = struct.getInt(128);
+        long minor = struct.getInt(132);
+        return new FileStatus(
+                struct.getInt(16),
+                struct.getInt(20),
+                struct.getInt(24),
+                struct.getChar(28),
+                struct.getLong(32),
+                struct.getLong(40),
+                512 * struct.getLong(48),
+                Instant.ofEpochSecond(struct.getLong(96), struct.getInt(104)),
+                struct.getLong(112),
+                struct.getInt(120),
+                (minor & 0xff) | (major << 8) | ((minor >> 8) << 20),
+                struct.getLong(136));
+    }
+
+    boolean isDirectory() {
+        return (mode & TYPE_MASK) == 0040000;
+    }
+
+    boolean isRegular() {
+        return (mode & TYPE_MASK) == 0100000;
+    }
+
+    boolean isSymbolicLink() {
+        return (mode & TYPE_MASK) == 0120000;
+    }
+
+    int permissions() {
+        return mode & ~TYPE_MASK;
+    }
+
+    /** A hash that all hard links of a file share. */
+    long identity() {
+        return LongTable.hash(LongTable.hash(0, device), inode);
+    }
+
+    /** A hash that changes when the file is modified or replaced. */
+    long version() {
+        long hash = identity();
+        for (long field :
+                new long[] {ctime.getEpochSecond(), ctime.getNano(), mtimeSeconds, mtimeNanos, size, mode, links}) {
+            hash = LongTable.hash(hash, field);
+        }
+        return hash;
+    }
+}

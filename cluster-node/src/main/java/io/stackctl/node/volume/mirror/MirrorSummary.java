@@ -1,0 +1,72 @@
+package io.stackctl.node.volume.mirror;
+
+import io.stackctl.node.volume.files.TreeDigest;
+import java.io.IOException;
+import java.util.HexFormat;
+
+/**
+ * Describes a mirror's files, from their metadata alone.
+ *
+ * @param digest equals {@link TreeDigest#value}, which takes several times as long to compute
+ * @param bytes the total length of the files
+ * @param diskBytes the allocated space, with hard links counted once
+ * @param fingerprint changes if anything modifies the mirror
+ */
+public record MirrorSummary(String digest, long bytes, long diskBytes, long fingerprint) {
+    static MirrorSummary read(OpenFile root) throws IOException, InterruptedException {
+        var walk = new Walk();
+        walk.add("", root.status(), "");
+        walk.addEntries(root, "");
+        return new MirrorSummary(walk.digest.value(), walk.digest.bytes(), walk.diskBytes, walk.fingerprint);
+    }
+
+    private static final class Walk {
+        private static final String URI_PUNCTUATION = "-_.!~*'():@&=+$,;";
+        private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
+        private final TreeDigest digest = TreeDigest.empty();
+        private long diskBytes;
+        private long fingerprint;
+
+        void addEntries(OpenFile directory, String prefix) throws IOException, InterruptedException {
+            directory.forEachName(name -> {
+                FileStatus status = directory
+                        .status(name)
+                        .orElseThrow(() -> new CopyFailure("another process is deleting the local copy"));
+                String path = prefix + uriEncode(name);
+                add(path, status, status.isSymbolicLink() ? Libc.decode(directory.linkTarget(name)) : "");
+                if (status.isDirectory()) {
+                    try (var child = directory.subdirectory(name)) {
+                        addEntries(child, path + "/");
+                    }
+                }
+            });
+        }
+
+        void add(String path, FileStatus status, String linkTarget) {
+            digest.add(
+                    path,
+                    status.mode(),
+                    status.uid(),
+                    status.gid(),
+                    status.isRegular() ? status.size() : 0,
+                    linkTarget);
+            // A file with hard links has one more name, outside the tree.
+            diskBytes += status.allocatedBytes() / (status.isRegular() ? Math.max(1, status.links() - 1) : 1);
+            fingerprint += status.version();
+        }
+
+        private static String uriEncode(String name) {
+            var encoded = new StringBuilder();
+            for (int i = 0; i < name.length(); i++) {
+                char next = name.charAt(i);
+                if ((next < 128 && Character.isLetterOrDigit(next)) || URI_PUNCTUATION.indexOf(next) >= 0) {
+                    encoded.append(next);
+                } else {
+                    encoded.append('%').append(HEX.toHexDigits((byte) next));
+                }
+            }
+            return encoded.toString();
+        }
+    }
+}

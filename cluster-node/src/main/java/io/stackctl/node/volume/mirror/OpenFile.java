@@ -1,0 +1,145 @@
+package io.stackctl.node.volume.mirror;
+
+import io.stackctl.node.volume.mirror.Libc.Function;
+import io.stackctl.node.volume.mirror.Libc.SystemCall;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A file descriptor. Entries are opened relative to their directory and no link is followed, so a container cannot redirect a copy. */
+record OpenFile(Libc libc, long descriptor) implements AutoCloseable {
+    static final int AT_FDCWD = -100;
+    static final int AT_EMPTY_PATH = 0x1000;
+
+    private static final int AT_SYMLINK_NOFOLLOW = 0x100;
+    private static final int AT_REMOVEDIR = 0x200;
+    private static final int STATX_BASIC_STATS = 0x7ff;
+    private static final int O_RDWR = 02;
+    private static final int O_CREAT = 0100;
+    private static final int O_CLOEXEC = 02000000;
+    private static final int O_PATH = 010000000;
+    private static final int O_NOFOLLOW = System.getProperty("os.arch", "").equals("aarch64") ? 0100000 : 0400000;
+    private static final int DIRENT_LENGTH = 16;
+    private static final int DIRENT_NAME = 19;
+
+    interface NameVisitor {
+        void visit(String name) throws IOException, InterruptedException;
+    }
+
+    /** Opens a directory, or a symbolic link to one. */
+    static OpenFile root(Libc libc, Path directory) throws IOException {
+        try {
+            return open(libc, AT_FDCWD, Libc.encode(directory) + "/.", 0);
+        } catch (IOException failure) {
+            throw new IOException("cannot open " + directory + ": " + failure.getMessage(), failure);
+        }
+    }
+
+    private static OpenFile open(Libc libc, long directory, String name, int flags) throws IOException {
+        return new OpenFile(libc, libc.call(Function.OPENAT, directory, libc.string(name), flags | O_CLOEXEC, 0600));
+    }
+
+    /** Holds on to an entry without opening it for I/O, which could block or affect a device. Empty if it is gone. */
+    Optional<OpenFile> pin(String name) throws IOException {
+        long result = libc.attempt(Function.OPENAT, descriptor, libc.string(name), O_PATH | O_NOFOLLOW | O_CLOEXEC);
+        return result == -Libc.ENOENT ? Optional.empty() : Optional.of(new OpenFile(libc, libc.require(result)));
+    }
+
+    /** Opens a pinned file or directory for reading. */
+    OpenFile reopen() throws IOException {
+        return open(libc, AT_FDCWD, path(), 0);
+    }
+
+    /** Only for the mirror's own directories, whose entries cannot change type meanwhile. */
+    OpenFile subdirectory(String name) throws IOException {
+        return open(libc, descriptor, name, O_NOFOLLOW);
+    }
+
+    OpenFile openOrCreate(String name) throws IOException {
+        return open(libc, descriptor, name, O_RDWR | O_CREAT | O_NOFOLLOW);
+    }
+
+    /** A path that resolves to this very file, even if it is a symbolic link. */
+    String path() {
+        return "/proc/self/fd/" + descriptor;
+    }
+
+    FileStatus status() throws IOException {
+        return status("").orElseThrow(() -> new IOException("it was deleted"));
+    }
+
+    Optional<FileStatus> status(String name) throws IOException {
+        long result = libc.attempt(
+                Function.SYSCALL,
+                SystemCall.STATX.number,
+                descriptor,
+                libc.string(name),
+                AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH,
+                STATX_BASIC_STATS,
+                libc.buffer.address());
+        if (result == -Libc.ENOENT) {
+            return Optional.empty();
+        }
+        libc.require(result);
+        return Optional.of(FileStatus.read(libc.buffer.bytes()));
+    }
+
+    /** The magic number of the file system's type. */
+    long fileSystemType() throws IOException {
+        libc.call(Function.FSTATFS, descriptor, libc.buffer.address());
+        return libc.buffer.bytes().getLong(0);
+    }
+
+    /** With an empty name, reads this pinned link. */
+    String linkTarget(String name) throws IOException {
+        return libc.buffer.string(0, (int) libc.call(
+                Function.READLINKAT, descriptor, libc.string(name), libc.buffer.address(), Libc.BUFFER_BYTES));
+    }
+
+    void createDirectory(String name) throws IOException {
+        libc.call(Function.MKDIRAT, descriptor, libc.string(name), 0700);
+    }
+
+    void createHardLink(String name, OpenFile directory, String existing) throws IOException {
+        libc.call(Function.LINKAT, directory.descriptor, libc.string(existing), descriptor, libc.string(name), 0);
+    }
+
+    void delete(String name, FileStatus status) throws IOException {
+        libc.call(Function.UNLINKAT, descriptor, libc.string(name), status.isDirectory() ? AT_REMOVEDIR : 0);
+    }
+
+    /** Lists this directory in bounded memory. It can be listed only once. */
+    void forEachName(NameVisitor visitor) throws IOException, InterruptedException {
+        for (List<String> names = nextNames(); !names.isEmpty(); names = nextNames()) {
+            for (String name : names) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                if (!name.equals(".") && !name.equals("..")) {
+                    visitor.visit(name);
+                }
+            }
+        }
+    }
+
+    private List<String> nextNames() throws IOException {
+        long result = libc.attempt(
+                Function.SYSCALL, SystemCall.GETDENTS64.number, descriptor, libc.buffer.address(), Libc.BUFFER_BYTES);
+        if (result == -Libc.ENOENT) {
+            return List.of();
+        }
+        String entries = libc.buffer.string(0, (int) libc.require(result));
+        var names = new ArrayList<String>();
+        for (int entry = 0; entry < result; entry += libc.buffer.bytes().getChar(entry + DIRENT_LENGTH)) {
+            names.add(entries.substring(entry + DIRENT_NAME, entries.indexOf(0, entry + DIRENT_NAME)));
+        }
+        return names;
+    }
+
+    @Override
+    public void close() {
+        libc.attempt(Function.CLOSE, descriptor);
+    }
+}
