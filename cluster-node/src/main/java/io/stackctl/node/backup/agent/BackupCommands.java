@@ -85,7 +85,14 @@ public final class BackupCommands implements VolumeBackups {
         runAndSendResult(
                 stream,
                 progress,
-                new FileBackup(runtime, HostDirectoryVolumes.of(engine(), command), usedVolumes, pauseLock, cache, progress, command)::run);
+                new FileBackup(
+                        runtime,
+                        HostDirectoryVolumes.of(engine(), command),
+                        usedVolumes,
+                        pauseLock,
+                        cache,
+                        progress,
+                        command)::run);
     }
 
     @Override

@@ -72,7 +72,11 @@ final class MirrorPass {
 
     Result run(OpenFile source, OpenFile copy, String name) throws IOException, InterruptedException {
         mirrorIdentity = copy.status().identity();
-        updateDirectory(new Directory(source, copy, Mirror.ROOT_KEY, name), source.status());
+        try {
+            updateDirectory(new Directory(source, copy, Mirror.ROOT_KEY, name), source.status());
+        } catch (IOException failure) {
+            throw failureAt(name, failure);
+        }
         return new Result(visited, updated == 0, changed, Duration.ofNanos(copyNanos), lastWrite, settlesAt);
     }
 
@@ -125,12 +129,17 @@ final class MirrorPass {
             try (var source = pinned.get()) {
                 update(parent, name, key, source);
             }
-        } catch (CopyFailure nested) {
-            throw nested;
         } catch (IOException failure) {
-            String path = Libc.decode(parent.path() + "/" + name).replaceAll("\\p{Cntrl}", "?");
-            throw new CopyFailure("cannot copy " + path + ": " + failure.getMessage());
+            throw failureAt(parent.path() + "/" + name, failure);
         }
+    }
+
+    private static CopyFailure failureAt(String path, IOException failure) {
+        if (failure instanceof CopyFailure located) {
+            return located;
+        }
+        return new CopyFailure(
+                "cannot copy " + Libc.decode(path).replaceAll("\\p{Cntrl}", "?") + ": " + failure.getMessage());
     }
 
     private boolean canSkip(long key, FileStatus status) {

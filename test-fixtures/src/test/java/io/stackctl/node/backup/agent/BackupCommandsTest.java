@@ -262,6 +262,19 @@ class BackupCommandsTest {
         assertThat(data("third/_data/same")).hasContent("1");
     }
 
+    /** With this many files, the first pauses skip the directory that the writer reaches next. */
+    @Test
+    void aWriterThatMovesThroughManyDirectoriesIsSavedAtOneInstant() throws Exception {
+        shell("""
+docker volume create spread; (cd spread/_data; seq 0 999 | xargs mkdir)
+docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
+""");
+        run("-v spread:/a", "i=0; while usleep 10000; do echo >> /a/$((i++ % 1000))/n; echo >> /a/total; done");
+        restore(backup(LIMIT, false, "bulk", "spread"), "spread", "instant", true);
+        assertThat(Long.parseLong(shell("cat instant/_data/*/n | wc -c")) - Files.size(data("instant/_data/total")))
+                .isBetween(0L, 1L);
+    }
+
     @Test
     void aKeptMirrorGivesWayToOtherDataAndGoesWithItsVolume() throws Exception {
         shell("mount -t tmpfs -o size=8g roomy $PWD");
