@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param total the number of restarts so far; 0 for a slot's first task
  * @param consecutive the number of restarts since the last ten minutes of uptime or the last successful scheduled run;
- *     determines the backoff
+ *     determines the backoff. It exceeds {@code total} if the slot was already broken under an earlier spec
  * @param early the number of the current rollout's attempts in this slot that ended within their monitor period
  * @param recent the times of the latest restarts, oldest first; at most {@link Limits#RECENT_RESTARTS}
  */

@@ -19,7 +19,7 @@ public sealed interface Effect {
     /** Only the number of tasks changes. */
     record Scaled(int from, int to) implements Effect {}
 
-    /** A paused rollout to the same spec resumes. */
+    /** A paused rollout to the same spec resumes, and has no task left to replace. */
     record Resumed() implements Effect {}
 
     /** The object, which is not in use, is removed and recreated. */

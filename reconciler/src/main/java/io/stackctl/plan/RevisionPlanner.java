@@ -63,7 +63,7 @@ final class RevisionPlanner {
                         : new PlanStep.Change(
                                 Subject.of(live),
                                 SpecDiff.between(running, spec).fields(),
-                                Effects.of(state, live, running, spec)));
+                                Effects.of(state, rolledBack, running, spec)));
     }
 
     /** Leaves the spec unchanged. If {@code start} is set, starts a stopped service. */
@@ -210,6 +210,10 @@ final class RevisionPlanner {
     }
 
     Planned plan(long from, long to) {
+        return plan(from, to, List.of());
+    }
+
+    Planned plan(long from, long to, List<String> warnings) {
         draft.steps.sort(Comparator.comparing(PlanStep::subject));
         return new Planned.Accepted(new StackPlan(
                 draft.spec().name(),
@@ -219,7 +223,7 @@ final class RevisionPlanner {
                 draft.steps,
                 List.of(),
                 PlacementPreview.NOTHING,
-                List.of(),
+                warnings,
                 draft.changes,
                 to == from ? List.of() : DataLosses.of(draft)));
     }

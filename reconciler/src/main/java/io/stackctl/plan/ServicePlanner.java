@@ -73,8 +73,7 @@ final class ServicePlanner {
             draft.put(PlannedService.changed(draft.state(), live, transition.started(live, wanted), wanted));
             draft.steps.add(ServiceStartStep.step(draft.state(), live, running, wanted));
         } else if (transition.resumes(live, wanted)) {
-            draft.put(PlannedService.changed(draft.state(), live, transition.resumed(live, wanted), wanted));
-            draft.steps.add(new PlanStep.Change(Subject.of(live), List.of(), new Effect.Resumed()));
+            resume(live, running, wanted);
         } else if (transition.endedTasks(live, wanted) > 0) {
             draft.put(PlannedService.changed(draft.state(), live, transition.restarted(live, wanted), running));
             draft.steps.add(ServiceStartStep.restartEndedStep(
@@ -84,18 +83,26 @@ final class ServicePlanner {
         }
     }
 
+    private void resume(Service live, ServiceSpec running, ServiceSpec wanted) {
+        Service resumed = transition.resumed(live, wanted);
+        draft.put(PlannedService.changed(draft.state(), live, resumed, wanted));
+        Effect effect = Effects.of(draft.state(), resumed, running, running);
+        draft.steps.add(new PlanStep.Change(
+                Subject.of(live), List.of(), effect instanceof Effect.TasksReplaced ? effect : new Effect.Resumed()));
+    }
+
     private void change(Service live, ServiceSpec running, ServiceSpec wanted) {
         var base = draft.isStackPlan() ? live : withScaledRollbackSpec(live, running, wanted);
         var updated = transition.updated(base, running, wanted, draft.nextVersion(live));
         draft.put(PlannedService.changed(draft.state(), live, updated, wanted));
-        draft.steps.add(step(live, running, wanted));
+        draft.steps.add(step(live, updated, running, wanted));
     }
 
-    private PlanStep step(Service live, ServiceSpec running, ServiceSpec wanted) {
+    private PlanStep step(Service live, Service updated, ServiceSpec running, ServiceSpec wanted) {
         if (transition.startsStoppedService(live)) {
             return ServiceStartStep.step(draft.state(), live, running, wanted);
         }
-        var effect = Effects.of(draft.state(), live, running, wanted);
+        var effect = Effects.of(draft.state(), updated, running, wanted);
         int ended = transition.endedTasks(live, wanted);
         return ended > 0 && !(effect instanceof Effect.TasksReplaced)
                 ? ServiceStartStep.restartEndedStep(draft.state(), live, running, wanted, ended)

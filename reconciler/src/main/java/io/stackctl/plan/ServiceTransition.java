@@ -8,6 +8,9 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.release.Scaling;
+import io.stackctl.rollout.SlotUpdates;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
@@ -95,7 +98,9 @@ record ServiceTransition(
             case Progress.Settled settled when !replacesTasks && !restarts && !scalesUpProject -> settled;
             case Progress.Rolling rolling
             when !replacesTasks && !restarts -> rolling.goingOn(TaskCounts.wanted(state, wanted));
-            case Progress.Paused paused when !replacesTasks && paused.userRequested() && !stackDeploy -> paused;
+            case Progress.Paused paused
+            when !replacesTasks && !stackDeploy && (paused.userRequested() || keepsOnlyOldTasks(live, wanted)) ->
+                paused;
             case Progress _ -> newRollout(wanted);
         };
         // If the previous spec differs only in its replica count, make the current spec the rollback target, so that a
@@ -109,6 +114,14 @@ record ServiceTransition(
                 .withPorts(ServicePlanner.ports(live, running, wanted))
                 .withCanary(canary(live, wanted, replacesTasks));
         return startsStoppedService(live) ? updated.started(progress, now) : updated;
+    }
+
+    /** Whether scaling down removes every slot in which the update failed. Resuming would then break a serving slot. */
+    private boolean keepsOnlyOldTasks(Service live, ServiceSpec wanted) {
+        Slots slots = Slots.of(live, wanted, Place.all(state.tasks().of(live.id())), state.nodes());
+        return !slots.kept().isEmpty()
+                && slots.surplus().stream().anyMatch(place -> SlotUpdates.hasSpec(state, wanted, place))
+                && slots.kept().stream().noneMatch(place -> SlotUpdates.hasSpec(state, wanted, place));
     }
 
     /**

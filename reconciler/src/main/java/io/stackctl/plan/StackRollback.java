@@ -9,8 +9,10 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
+import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Plans {@code rollback} and {@code abort}. Either creates a new revision that restores an older one. */
@@ -81,15 +83,43 @@ public final class StackRollback {
         if (!refusals.isEmpty()) {
             return new Planned.Refused(refusals);
         }
-        if (planner.draft.changes.isEmpty() && isInEffect(stack, target)) {
-            return planner.plan(target.number(), target.number()); // Creates no revision.
+        ClusterState state = planner.draft.state();
+        if (planner.draft.changes.isEmpty() && isInEffect(state, stack, target)) {
+            long current = stack.revisions().getLast().number();
+            return planner.plan(
+                    current, current, List.of(nothingToRollBack(state, stack, target))); // Creates no revision.
         }
         return planner.planRestore(stack, target, Optional.empty());
     }
 
-    private static boolean isInEffect(Stack stack, StackRevision revision) {
-        boolean isCurrent = stack.revisions().getLast().number() == revision.number();
-        return isCurrent && revision.result() != StackRevision.Result.FAILED && !revision.awaitsPreDeploy();
+    private static boolean isInEffect(ClusterState state, Stack stack, StackRevision revision) {
+        StackRevision current = stack.revisions().getLast();
+        if (current.number() == revision.number()) {
+            return revision.result() != StackRevision.Result.FAILED && !revision.awaitsPreDeploy();
+        }
+        return current.result() == StackRevision.Result.SETTLED && haveSameContent(state, current, revision);
+    }
+
+    private static boolean haveSameContent(ClusterState state, StackRevision first, StackRevision second) {
+        return specs(state, first).equals(specs(state, second))
+                && new TreeSet<>(first.networks()).equals(new TreeSet<>(second.networks()))
+                && new TreeSet<>(first.secrets()).equals(new TreeSet<>(second.secrets()))
+                && new TreeSet<>(first.configs()).equals(new TreeSet<>(second.configs()));
+    }
+
+    private static List<ServiceSpec> specs(ClusterState state, StackRevision revision) {
+        return revision.services().values().stream().map(state::spec).toList();
+    }
+
+    private static String nothingToRollBack(ClusterState state, Stack stack, StackRevision target) {
+        String unchanged = "nothing to roll back: " + stack.name() + " already matches revision " + target.number();
+        for (StackRevision other : stack.revisions().reversed()) {
+            if (other.result() == StackRevision.Result.SETTLED && !haveSameContent(state, other, target)) {
+                return unchanged + ". The last settled revision that differs is " + other.number()
+                        + "; restore it with: stackctl rollback --to " + other.number() + " " + stack.name();
+            }
+        }
+        return unchanged + ", and no settled revision in its history differs";
     }
 
     private static void restoreService(RevisionPlanner planner, Restoration restoration, RolloutCause cause) {

@@ -2,7 +2,7 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
-import io.stackctl.schedule.Place;
+import io.stackctl.rollout.SlotUpdates;
 
 /** Limits how many slots run a service's new spec while a canary is being evaluated. */
 final class Canary {
@@ -15,7 +15,7 @@ final class Canary {
         }
         int taken = 0;
         for (var place : draft.slotIndex(service).places()) {
-            taken += place.inUse() && hasCurrentSpec(draft, service, place) ? 1 : 0;
+            taken += place.inUse() && SlotUpdates.hasSpec(draft.state(), draft.spec(service), place) ? 1 : 0;
         }
         return Math.max(0, service.canary().get() - taken);
     }
@@ -34,12 +34,5 @@ final class Canary {
      */
     private static boolean applies(TickDraft draft, Service service) {
         return service.canary().isPresent() && !draft.spec(service).mode().job();
-    }
-
-    private static boolean hasCurrentSpec(TickDraft draft, Service service, Place place) {
-        return place.occupants().stream().anyMatch(task -> !OutdatedTasks.isOutdated(draft, service, task))
-                || place.finalAttempt()
-                        .filter(task -> !OutdatedTasks.isOutdated(draft, service, task))
-                        .isPresent();
     }
 }

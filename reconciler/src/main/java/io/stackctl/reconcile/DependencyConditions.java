@@ -9,6 +9,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
+import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Restart;
@@ -79,7 +80,7 @@ final class DependencyConditions {
 
     private static boolean isBoundToUnavailableNode(TickDraft draft, Place place) {
         return place.slot() instanceof Slot.OnNode(NodeId node)
-                && (!SlotRolloutStates.isReplaceable(draft, place) || draft.outOfSync(node));
+                && (!SlotUpdates.isReplaceable(draft.state(), place) || draft.outOfSync(node));
     }
 
     /** A paused update counts, except for a canary that waits to be promoted. */

@@ -4,6 +4,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import java.util.OptionalInt;
 
@@ -62,7 +63,7 @@ final class MoveLimiter {
         return newest.alive()
                 && newest.node().isPresent()
                 && !draft.isLost(newest.node())
-                && newest.attempts().consecutive() == 0
+                && SlotHealth.restarts(newest) == 0
                 && !isServingOnAllNodes(newest);
     }
 

@@ -10,6 +10,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
+import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
@@ -91,7 +92,7 @@ final class ProjectRollout {
             return false;
         }
         Task ended = place.finalAttempt().orElse(place.newest());
-        return !OutdatedTasks.isOutdated(draft, service, ended) && SlotRolloutStates.isReplaceable(draft, place);
+        return !OutdatedTasks.isOutdated(draft, service, ended) && SlotUpdates.isReplaceable(draft.state(), place);
     }
 
     private static void restart(TickDraft draft, Service service, Place place) {

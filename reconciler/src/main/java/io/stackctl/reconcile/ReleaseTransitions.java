@@ -114,6 +114,11 @@ final class ReleaseTransitions {
         if (result == revision.result()) {
             return;
         }
+        List<Change> reopened = LateCrashes.reopenRollouts(draft, release);
+        if (!reopened.isEmpty()) {
+            draft.put(reopened);
+            return;
+        }
         var changes = new ArrayList<Change>();
         if (result == StackRevision.Result.PAUSED && partlyRolledBack(release)) {
             changes.addAll(pauseCanaries(draft, release));

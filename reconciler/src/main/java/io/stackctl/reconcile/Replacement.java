@@ -1,5 +1,6 @@
 package io.stackctl.reconcile;
 
+import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
@@ -21,16 +22,23 @@ final class Replacement {
     private Replacement() {}
 
     /** Whether the slot has a serving task. */
-    static boolean hasServingTask(Place place) {
-        return place.tasks().stream()
-                .anyMatch(task -> task.occupiesSlot() && task.serving() instanceof Serving.In && task.alive());
+    static boolean hasServingTask(TickDraft draft, Place place) {
+        return place.tasks().stream().anyMatch(task -> isServing(draft, task));
+    }
+
+    /** A task on a lost node can still be in the load balancers, but does not count. */
+    static boolean isServing(TickDraft draft, Task task) {
+        return task.occupiesSlot()
+                && task.serving() instanceof Serving.In
+                && task.alive()
+                && !draft.isLost(task.node());
     }
 
     /**
      * Atomically puts a new task into the slot. The best old task stays until the new task can take over; tasks that
      * are not running stop immediately.
      */
-    static void replace(TickDraft draft, Service service, Place place, Rollout.Order order) {
+    static void replace(TickDraft draft, Service service, Place place, Rollout.Order order, Attempts attempts) {
         var old = bestTask(place);
         boolean keepsOld = old.filter(Replacement::isStartingOrRunning).isPresent();
         // Use stop-first if the new task mounts a volume where the old task has a writable copy of uploaded files. The
@@ -49,7 +57,7 @@ final class Replacement {
                 changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN)));
             }
         }
-        changes.add(new Change.PutTask(TaskFactory.create(draft, service, place.slot(), after)));
+        changes.add(new Change.PutTask(TaskFactory.create(draft, service, place.slot(), after, attempts)));
         draft.put(changes);
     }
 

@@ -36,7 +36,7 @@ final class Restarter implements Stage {
         var shutdown = new Change.PutTask(TaskShutdown.markOutOfService(ended, Desired.SHUTDOWN));
         var next = hasReplacement(place, ended) || isSuperseded(draft, service, place, ended)
                 ? Optional.<Task>empty()
-                : nextAttempt(draft, service, ended);
+                : nextAttempt(draft, service, place, ended);
         if (next.isPresent()) {
             draft.put(shutdown, new Change.PutTask(next.get()));
         } else {
@@ -86,10 +86,10 @@ final class Restarter implements Stage {
         return false;
     }
 
-    private static Optional<Task> nextAttempt(TickDraft draft, Service service, Task ended) {
+    private static Optional<Task> nextAttempt(TickDraft draft, Service service, Place place, Task ended) {
         // If the ended task had to wait for a predecessor, its successor must wait too.
         Optional<TaskId> after = ended.after().map(_ -> ended.id());
-        var attempts = countEarlyFailure(draft, service, ended);
+        var attempts = countEarlyFailure(draft, service, place, ended);
         // Use the service's current restart policy, not that of the task's spec: the policy is updated in place.
         var spec = draft.spec(service);
         if (ended.phase() == Phase.ORPHANED) {
@@ -104,19 +104,20 @@ final class Restarter implements Stage {
                         ended,
                         after,
                         retry.notBefore(),
-                        retry.attempts().early(attempts.early())));
+                        BrokenSlots.attemptsAfter(place, ended, retry.attempts())
+                                .early(attempts.early())));
     }
 
     /**
      * Returns the ended task's attempt counters, with one more early failure if the task failed before it served or
      * within the rollout's monitor period. Resets that count if the current rollout did not create the task.
      */
-    private static Attempts countEarlyFailure(TickDraft draft, Service service, Task ended) {
+    private static Attempts countEarlyFailure(TickDraft draft, Service service, Place place, Task ended) {
         if (!(service.progress() instanceof Progress.Rolling rolling)
                 || ended.creationOrder().compareTo(rolling.startPosition()) < 0) {
             return ended.attempts().early(0);
         }
-        int increment = RolloutMonitor.endedEarly(draft, service, rolling, ended) ? 1 : 0;
+        int increment = RolloutMonitor.endedEarly(draft, service, rolling, place, ended) ? 1 : 0;
         return ended.attempts().early(ended.attempts().early() + increment);
     }
 }

@@ -6,8 +6,12 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Monitors the tasks that a rollout created. */
@@ -61,13 +65,29 @@ final class RolloutMonitor {
                 && !OutdatedTasks.isOutdated(draft, service, task);
     }
 
+    /** Whether the task follows a crash and has not recovered yet. Schedules a tick for when it will have. */
+    static boolean isOnProbation(TickDraft draft, Service service, Place place, Task task) {
+        Optional<Duration> probation = SlotHealth.probation(draft.spec(service), place, task);
+        if (probation.isEmpty()) {
+            return false;
+        }
+        Optional<Instant> since = task.status().runningSince();
+        return since.isEmpty()
+                || !SlotRolloutStates.hasPassed(draft, service, since.get().plus(probation.get()));
+    }
+
     /**
-     * Whether the task ended on its own before it served, or within the monitor period. A successful exit also counts,
-     * unless the restart policy lets tasks complete or runs them periodically.
+     * Whether the task ended on its own before it served, within the monitor period, or before it had recovered from an
+     * earlier crash. A successful exit also counts, unless the restart policy lets tasks complete or runs them periodically.
      */
-    static boolean endedEarly(TickDraft draft, Service service, Progress.Rolling rolling, Task task) {
+    static boolean endedEarly(TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
         if (!createdByRollout(draft, service, rolling, task) || !countsAsFailure(draft, task)) {
             return false;
+        }
+        if (task.phase().failure()
+                && SlotHealth.isOnProbation(
+                        draft.spec(service), place, task, task.status().at())) {
+            return true;
         }
         var monitor = policy(draft, service, rolling).monitor();
         return task.status()

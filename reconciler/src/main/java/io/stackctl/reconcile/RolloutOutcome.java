@@ -11,11 +11,14 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.RolloutCause.RollbackRefused;
 import io.stackctl.cluster.reason.RolloutCause.TaskFailed;
 import io.stackctl.cluster.reason.RolloutCause.TaskFailed.Action;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.plan.Refusal;
 import io.stackctl.plan.ServicePlans;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Constraints;
+import io.stackctl.schedule.Place;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Rollout;
 import java.util.ArrayList;
@@ -62,7 +65,7 @@ final class RolloutOutcome {
         return slots.all().stream()
                 .flatMap(slot -> slot.failure().stream())
                 .findFirst()
-                .orElseThrow();
+                .orElseGet(() -> slots.suspects().getFirst().place().newest());
     }
 
     /** Returns the changes after a dependency of a project's service failed. The service's old tasks keep running. */
@@ -197,9 +200,18 @@ final class RolloutOutcome {
                 .orElseThrow();
         // The newest task may just be waiting to restart, so prefer the failed task's error.
         Optional<String> error = example.failure()
+                .or(() -> lastExit(example.place()))
                 .flatMap(RolloutOutcome::reason)
                 .or(() -> reason(example.place().newest()));
         return new RolloutCause.TasksNotStarted(count, error);
+    }
+
+    private static Optional<Task> lastExit(Place place) {
+        Task newest = place.newest();
+        boolean restarting = newest.alive()
+                && SlotHealth.restarts(newest) > 0
+                && (newest.waitReason().isEmpty() || newest.waitsFor(WaitReason.RestartDelay.class));
+        return restarting ? SlotHealth.previousExit(place, newest) : Optional.empty();
     }
 
     private static Optional<String> reason(Task task) {

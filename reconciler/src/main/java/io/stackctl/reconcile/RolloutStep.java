@@ -1,10 +1,13 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -39,7 +42,10 @@ final class RolloutStep {
                 return;
             }
         }
-        new RolloutStep(draft, order, service, rolling).advance();
+        SlotRetries.run(draft, service, rolling);
+        if (!draft.reachedChangeLimit()) {
+            new RolloutStep(draft, order, service, rolling).advance();
+        }
     }
 
     private void advance() {
@@ -51,6 +57,11 @@ final class RolloutStep {
 
         int canaryLimit = Canary.remainingSlots(draft, service); // Unlimited without a canary.
         List<Place> toUpdate = canaryLimit > 0 ? slots.inStage(SlotRolloutState.Stage.OUTDATED) : List.of();
+        boolean keepsServingTasks = policy.onFailure() != Rollout.OnFailure.CONTINUE
+                && slots.suspects().size() > maxFailures();
+        if (keepsServingTasks && withdrawReplacements()) {
+            return;
+        }
         List<Place> idle = idleProjectSlots(toUpdate);
         if (!idle.isEmpty()) {
             // Nothing runs in these slots, so the parallelism does not apply.
@@ -66,12 +77,58 @@ final class RolloutStep {
 
         int inProgress = slots.count(SlotRolloutState.Stage.IN_WORK);
         if (!toUpdate.isEmpty()) {
-            replaceBrokenFirst(draft, service, policy, toUpdate, Math.min(freeSlots(policy, inProgress), canaryLimit));
+            int limit = Math.min(freeSlots(policy, inProgress), canaryLimit);
+            if (keepsServingTasks) {
+                replaceOnlyUnavailable(toUpdate, limit);
+            } else {
+                replaceBrokenFirst(draft, service, policy, toUpdate, limit);
+            }
             return;
         }
         if (inProgress == 0 && !draft.reachedChangeLimit()) {
             RolloutOutcome.finalOutcome(draft, service, rolling, slots).ifPresent(this::finish);
         }
+    }
+
+    /** Removes the new tasks that are about to take over from serving tasks, and returns whether there were any. */
+    private boolean withdrawReplacements() {
+        boolean withdrawn = false;
+        for (SlotRolloutState slot : slots.all()) {
+            if (slot.stage() != SlotRolloutState.Stage.IN_WORK
+                    || slot.evidence() != SlotRolloutState.Evidence.NONE
+                    || !Replacement.hasServingTask(draft, slot.place())) {
+                continue;
+            }
+            List<Task> tasks = slot.place().occupants();
+            boolean replacesOldTask = tasks.size() > 1 && OutdatedTasks.isOutdated(draft, service, tasks.getFirst());
+            if (replacesOldTask && Retry.canReschedule(draft.spec(service).restart(), tasks.getLast())) {
+                draft.put(TaskShutdown.begin(draft, tasks.getLast(), Desired.REMOVE));
+                withdrawn = true;
+            }
+        }
+        return withdrawn;
+    }
+
+    /** Fails the rollout once only serving slots are left, and the suspect slots can no longer recover. */
+    private void replaceOnlyUnavailable(List<Place> toUpdate, int limit) {
+        List<Place> unavailable = toUpdate.stream()
+                .filter(place -> !Replacement.hasServingTask(draft, place))
+                .toList();
+        if (!unavailable.isEmpty()) {
+            replaceBrokenFirst(draft, service, policy, unavailable, limit);
+            return;
+        }
+        if (failedForGood(slots.suspects()) > maxFailures()) {
+            draft.put(RolloutOutcome.failed(draft, service, rolling, policy, slots));
+        }
+    }
+
+    /** Slots that were already broken do not count, because a rollback would not repair them. */
+    private static long failedForGood(List<SlotRolloutState> slots) {
+        return slots.stream()
+                .filter(slot -> slot.stage() == SlotRolloutState.Stage.FAILED_FOR_GOOD
+                        && slot.evidence() != SlotRolloutState.Evidence.UNRELATED)
+                .count();
     }
 
     /** How many slots may fail. During a canary, the failure ratio applies to the canary's slots only. */
@@ -139,7 +196,7 @@ final class RolloutStep {
      * too many of them never come up, the release fails.
      */
     private void finish(Progress outcome) {
-        boolean tooManyNeverStarted = slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD) > maxFailures();
+        boolean tooManyNeverStarted = failedForGood(slots.all()) > maxFailures();
         if (tooManyNeverStarted && outcome instanceof Progress.Paused paused && !paused.userRequested()) {
             Optional<Release> release = releaseUndoneByFailure();
             if (release.isPresent()) {
@@ -157,11 +214,18 @@ final class RolloutStep {
 
     /** Replaces up to {@code limit} slots. Those that are not serving come first, because that causes no downtime. */
     static void replaceBrokenFirst(TickDraft draft, Service service, Rollout policy, List<Place> outdated, int limit) {
+        if (limit <= 0) {
+            return;
+        }
         Rollout.Order order = draft.spec(service).order(policy);
+        var broken = new BrokenSlots(draft, service);
         var brokenFirst = new ArrayList<>(outdated);
-        brokenFirst.sort(Comparator.comparing(Replacement::hasServingTask));
-        for (int i = 0; i < Math.min(limit, brokenFirst.size()); i++) {
-            Replacement.replace(draft, service, brokenFirst.get(i), order);
+        // A crash-looping task may be serving at this moment.
+        brokenFirst.sort(Comparator.comparing((Place place) -> Replacement.hasServingTask(draft, place))
+                .thenComparing(
+                        place -> !SlotHealth.isOnProbation(draft.spec(service), place, place.newest(), draft.now())));
+        for (Place place : brokenFirst.subList(0, Math.min(limit, brokenFirst.size()))) {
+            Replacement.replace(draft, service, place, order, broken.attemptsOfReplacement(place));
         }
     }
 }

@@ -8,8 +8,22 @@ import java.util.Optional;
  * The rollout state of one slot.
  *
  * @param failure the failed task, if the slot counts as failed
+ * @param evidence what the slot shows about the spec being rolled out
  */
-record SlotRolloutState(Place place, Stage stage, Optional<Task> failure) {
+record SlotRolloutState(Place place, Stage stage, Optional<Task> failure, Evidence evidence) {
+    SlotRolloutState(Place place, Stage stage, Optional<Task> failure) {
+        this(place, stage, failure, Evidence.NONE);
+    }
+
+    enum Evidence {
+        /** Nothing speaks against the spec. */
+        NONE,
+        /** The spec has crashed in the slot or did not come up before this rollout, and has not recovered. */
+        SUSPECT,
+        /** The slot was already broken under an earlier spec. */
+        UNRELATED
+    }
+
     enum Stage {
         /** The slot has yet to be updated. */
         OUTDATED,

@@ -1,13 +1,15 @@
 package io.stackctl.reconcile;
 
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
-import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -20,9 +22,10 @@ import java.util.Optional;
 record SlotRolloutStates(List<SlotRolloutState> all) {
     static SlotRolloutStates of(TickDraft draft, Service service, Progress.Rolling rolling) {
         var all = new ArrayList<SlotRolloutState>();
+        var broken = new BrokenSlots(draft, service);
         for (var place : draft.slotIndex(service).places()) {
             if (place.inUse()) {
-                all.add(of(draft, service, rolling, place));
+                all.add(of(draft, service, rolling, broken, place));
             }
         }
         return new SlotRolloutStates(all);
@@ -44,6 +47,12 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         return count;
     }
 
+    List<SlotRolloutState> suspects() {
+        return all.stream()
+                .filter(slot -> slot.evidence() == SlotRolloutState.Evidence.SUSPECT)
+                .toList();
+    }
+
     List<Place> inStage(SlotRolloutState.Stage stage) {
         return all.stream()
                 .filter(slotState -> slotState.stage() == stage)
@@ -51,7 +60,8 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 .toList();
     }
 
-    private static SlotRolloutState of(TickDraft draft, Service service, Progress.Rolling rolling, Place place) {
+    private static SlotRolloutState of(
+            TickDraft draft, Service service, Progress.Rolling rolling, BrokenSlots broken, Place place) {
         Optional<Task> current = Optional.empty();
         boolean hasOutdatedTask = false;
         for (var task : place.tasks()) {
@@ -62,10 +72,12 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             }
         }
         if (current.isPresent()) {
-            return classifyCurrent(draft, service, rolling, place, current.get(), hasOutdatedTask);
+            SlotRolloutState slot = classifyCurrent(draft, service, rolling, place, current.get(), hasOutdatedTask);
+            return SlotEvidence.ofLiveTask(draft, service, rolling, broken, slot, current.get());
         }
         return lastAttempt(draft, service, rolling, place)
-                .map(task -> classifyEnded(draft, service, rolling, place, task))
+                .map(task -> SlotEvidence.ofEndedTask(
+                        draft.spec(service), classifyEnded(draft, service, rolling, place, task), task))
                 .orElseGet(() -> classifyOutdated(draft, place));
     }
 
@@ -147,7 +159,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         // A one-shot service is monitored until it ends.
         boolean failedEarly = ProjectLifecycle.isOneShot(draft.spec(service))
                 ? task.phase().failure() && RolloutMonitor.createdByRollout(draft, service, rolling, task)
-                : task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, task);
+                : task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, place, task);
         boolean succeeded = task.phase() == Phase.COMPLETE && !failedEarly;
         return new SlotRolloutState(
                 place,
@@ -158,29 +170,24 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     private static SlotRolloutState classifyOutdated(TickDraft draft, Place place) {
         return new SlotRolloutState(
                 place,
-                isReplaceable(draft, place) ? SlotRolloutState.Stage.OUTDATED : SlotRolloutState.Stage.LEFT_OUT,
+                SlotUpdates.isReplaceable(draft.state(), place)
+                        ? SlotRolloutState.Stage.OUTDATED
+                        : SlotRolloutState.Stage.LEFT_OUT,
                 Optional.empty());
     }
 
-    /** The newest ended task that this rollout created in the slot. */
+    /** The newest ended task that this rollout created in the slot, and that was not withdrawn. */
     private static Optional<Task> lastAttempt(TickDraft draft, Service service, Progress.Rolling rolling, Place place) {
         Optional<Task> lastAttempt = Optional.empty();
         for (var task : place.tasks()) {
-            if (!task.alive() && RolloutMonitor.createdByRollout(draft, service, rolling, task)) {
+            if (!task.alive()
+                    && task.desired() != Desired.REMOVE
+                    && RolloutMonitor.createdByRollout(draft, service, rolling, task)) {
                 lastAttempt = Optional.of(task);
             }
         }
         return lastAttempt.or(
                 () -> place.finalAttempt().filter(task -> !OutdatedTasks.isOutdated(draft, service, task)));
-    }
-
-    /** Whether a new task for the slot could be scheduled at all. */
-    static boolean isReplaceable(TickDraft draft, Place place) {
-        return switch (place.slot()) {
-            case Slot.Replica _ -> true;
-            case Slot.OnNode(var id) ->
-                draft.state().nodes().get(id).map(Node::takesNewTasks).orElse(false);
-        };
     }
 
     private static boolean serves(TickDraft draft, Service service, Task task) {
@@ -202,7 +209,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         var taskStart = later(task.createdAt(), task.notBefore());
         var from = keepsFailing ? rolling.startedAt() : later(rolling.startedAt(), taskStart);
         var progressDeadline = draft.spec(service).pace().progressDeadline();
-        boolean nextTooLate = task.attempts().consecutive() > 0
+        boolean nextTooLate = SlotHealth.restarts(task) > 0
                 && !task.notBefore().isBefore(task.createdAt().plus(progressDeadline));
         var limit = from.plus(crashLooping ? progressDeadline.dividedBy(2) : progressDeadline);
         // In a project, the deploy's timeout takes the place of the default deadline.
@@ -219,7 +226,8 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         return a.isAfter(b) ? a : b;
     }
 
-    private static boolean hasPassed(TickDraft draft, Service service, Instant when) {
+    /** Schedules a tick for that time if it has not passed. */
+    static boolean hasPassed(TickDraft draft, Service service, Instant when) {
         if (draft.now().isBefore(when)) {
             draft.wakeAt(service, when);
             return false;

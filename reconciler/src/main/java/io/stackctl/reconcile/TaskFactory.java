@@ -26,7 +26,11 @@ final class TaskFactory {
      * before it starts.
      */
     static Task create(TickDraft draft, Service service, Slot slot, Optional<TaskId> after) {
-        return task(draft, service, service.version(), slot, after, draft.now(), Attempts.NONE);
+        return create(draft, service, slot, after, Attempts.NONE);
+    }
+
+    static Task create(TickDraft draft, Service service, Slot slot, Optional<TaskId> after, Attempts attempts) {
+        return task(draft, service, service.version(), slot, after, draft.now(), attempts);
     }
 
     /** Creates the first task of a slot with the previous spec, because the new spec is limited to the canary slots. */

@@ -3,8 +3,11 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -42,6 +45,17 @@ final class Updater implements Stage {
         return newest.phase().failure() && !newest.shouldRun() && !OutdatedTasks.isOutdated(draft, service, newest);
     }
 
+    /** Whether the service's spec has crashed, and works in no slot. */
+    private static boolean failsEverywhere(TickDraft draft, Service service) {
+        ServiceSpec spec = draft.spec(service);
+        boolean crashed = draft.state()
+                .tasks()
+                .of(service.id())
+                .values()
+                .anyMatch(task -> task.version().equals(service.version()) && SlotHealth.crashed(spec, task));
+        return crashed && SlotHealth.isKeptRunning(spec) && !new BrokenSlots(draft, service).worksSomewhere(spec);
+    }
+
     /** Updates the slots that a rollout had to skip, such as those on a node that was paused at the time. */
     private static void updateSkippedSlots(TickDraft draft, Service service) {
         var outdated = new ArrayList<Place>();
@@ -54,7 +68,7 @@ final class Updater implements Stage {
             boolean hasReplacement = tasks.stream().anyMatch(task -> !OutdatedTasks.isOutdated(draft, service, task));
             if (hasReplacement) {
                 inProgress++;
-            } else if (SlotRolloutStates.isReplaceable(draft, place) && !restartsExhausted(draft, service, place)) {
+            } else if (SlotUpdates.isReplaceable(draft.state(), place) && !restartsExhausted(draft, service, place)) {
                 outdated.add(place);
             }
         }
@@ -62,6 +76,9 @@ final class Updater implements Stage {
             return;
         }
         Rollout policy = draft.spec(service).update();
+        if (policy.onFailure() != Rollout.OnFailure.CONTINUE && failsEverywhere(draft, service)) {
+            outdated.removeIf(place -> Replacement.hasServingTask(draft, place));
+        }
         RolloutStep.replaceBrokenFirst(draft, service, policy, outdated, RolloutStep.freeSlots(policy, inProgress));
     }
 }

@@ -50,6 +50,22 @@ class StackRollbackTest {
     }
 
     @Test
+    void aRollbackThatChangesNothingCreatesNoRevisionAndNamesOneThatDiffers() {
+        deploy("app:1");
+        deploy("app:2");
+        deploy("app:1");
+
+        var plan = ((Planned.Accepted) rollback(Optional.of(1L))).plan();
+
+        assertThat(plan.changes()).isEmpty();
+        assertThat(plan.to()).isEqualTo(3);
+        assertThat(plan.warnings())
+                .singleElement()
+                .asString()
+                .contains("already matches revision 1", "stackctl rollback --to 2 demo");
+    }
+
+    @Test
     void anUnknownRevisionIsRefusedWithTheRetainedNumbers() {
         deploy("app:1");
         deploy("app:2");

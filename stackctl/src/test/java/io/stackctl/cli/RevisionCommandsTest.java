@@ -178,11 +178,16 @@ class RevisionCommandsTest {
     }
 
     private static StackRevision revision(long number, Optional<Long> restores, StackRevision.Result result) {
+        return revision(number, restores, result, "a message");
+    }
+
+    private static StackRevision revision(
+            long number, Optional<Long> restores, StackRevision.Result result, String message) {
         return new StackRevision(
                 number,
                 Samples.START,
                 "alice",
-                "a message",
+                message,
                 Optional.of(COMMIT),
                 restores,
                 new TreeMap<>(),
@@ -191,6 +196,20 @@ class RevisionCommandsTest {
                 List.of(),
                 result,
                 Optional.empty());
+    }
+
+    @Test
+    void aRollbackNamesItsRevisionAndTheBackupOfTheUndoneDeploy() {
+        cluster.revisions.add(revision(41, Optional.empty(), StackRevision.Result.SETTLED, "(backup 11111111)"));
+        cluster.revisions.add(revision(42, Optional.empty(), StackRevision.Result.SETTLED, "v2 (backup 0a1b2c3d)"));
+        cluster.revisions.add(revision(43, Optional.of(41L), StackRevision.Result.ROLLING));
+        var run = CommandRun.of(cluster, "rollback", "--detach", "demo");
+        assertThat(run.code()).isZero();
+        assertThat(run.err())
+                .contains(
+                        "restoring revision 41 as revision 43; data in volumes stays as it is",
+                        "stackctl backup restore --id 0a1b2c3d demo")
+                .doesNotContain("11111111");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.stackctl.e2e;
 
+import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.TestImages;
 import java.io.IOException;
@@ -65,6 +66,13 @@ final class ClusterLoad implements AutoCloseable {
     void update(String order, int replicas) {
         version++;
         deploy(order, replicas);
+    }
+
+    /** Deploys a version whose process exits immediately, and which never passes its health check. */
+    CliRun deployBroken(int replicas) {
+        String broken = file("stop-first", replicas)
+                .replaceFirst("command: .*", "command: [sh, -c, exit 3]\n    healthcheck: {test: exit 1}");
+        return cluster.deploy(cluster.leader(), STACK, broken);
     }
 
     private void deploy(String order, int replicas) {

@@ -195,7 +195,9 @@ final class Agent {
     }
 
     private void live(TaskKey key, Container container) {
-        if (Images.crashes(image(key)) || world.chance(world.weather.failures())) {
+        if (Images.crashesLate(image(key))) {
+            world.after(Images.LATE_CRASH, () -> fail(key, container));
+        } else if (Images.crashes(image(key)) || world.chance(world.weather.failures())) {
             world.after(world.between(500, 20_000), () -> fail(key, container));
         } else if (Images.ends(image(key))
                 || spec(key)
@@ -390,6 +392,10 @@ final class Agent {
     }
 
     private String image(TaskKey key) {
+        Container container = containers.get(key);
+        if (container != null && world.slotBehaviors.containsKey(container.slot)) {
+            return world.slotBehaviors.get(container.slot);
+        }
         return spec(key).map(Images::behavior).orElse("good");
     }
 

@@ -133,6 +133,18 @@ final class FaultInjector {
         world.after(world.between(1_000, 40_000), () -> comeBack(node, agent, world.chance(0.3)));
     }
 
+    /** Takes the node down until this injector's deadline. Returns false if there is no such node to lose. */
+    boolean takeDown(int index) {
+        Agent agent = world.agents.values().stream().skip(index).findFirst().orElse(null);
+        if (agent == null || !agent.up()) {
+            return false;
+        }
+        agent.cut();
+        state(agent.node(), Node.State.DOWN);
+        world.at(end, () -> comeBack(agent.node(), agent, false));
+        return true;
+    }
+
     private void missed(NodeId node, Agent agent) {
         world.after(Duration.ofSeconds(5), () -> {
             if (!agent.up()) {

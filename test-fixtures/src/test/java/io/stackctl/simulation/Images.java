@@ -1,11 +1,15 @@
 package io.stackctl.simulation;
 
 import io.stackctl.spec.ServiceSpec;
+import java.time.Duration;
 
 /** Derives a container's behavior from the name of its image. */
 final class Images {
     /** A command whose one argument replaces the image's name. */
     static final String COMMAND = "behave";
+
+    /** Longer than the monitor period of a {@link ServiceFile}. */
+    static final Duration LATE_CRASH = Duration.ofSeconds(3);
 
     private Images() {}
 
@@ -32,6 +36,11 @@ final class Images {
 
     static boolean crashes(String image) {
         return image.startsWith("crashing");
+    }
+
+    /** Whether every container crashes after {@link #LATE_CRASH}. */
+    static boolean crashesLate(String image) {
+        return image.startsWith("late");
     }
 
     static boolean hangs(String image) {

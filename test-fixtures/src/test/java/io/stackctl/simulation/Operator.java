@@ -44,6 +44,7 @@ final class Operator {
     private final OneWriter writers = new OneWriter();
     private final ProjectOrderKept order = new ProjectOrderKept();
     private final Map<String, StackModel> models = new TreeMap<>();
+    private final PlanHappens plans = new PlanHappens(this::verdict);
     private int runs;
 
     Operator(World world) {
@@ -60,6 +61,7 @@ final class Operator {
             models.put(stack, model);
             world.invariants.add(model);
         }
+        world.invariants.addAll(List.of(plans, new FailingVersionStopsNothing(), new NoSuccessWhileCrashing()));
     }
 
     /** Why the last command was refused. */
@@ -74,6 +76,9 @@ final class Operator {
 
     /** Returns whether the command was accepted. */
     boolean run(OperatorCommand command) {
+        if (!(command instanceof OperatorCommand.Wait)) {
+            plans.interrupt();
+        }
         boolean accepted = switch (command) {
             case OperatorCommand.Wait(int millis) -> done(() -> world.settle(Duration.ofMillis(millis)));
             case OperatorCommand.Deploy deploy -> deploy(deploy);
@@ -107,6 +112,8 @@ final class Operator {
             case OperatorCommand.CreateObject(var kind, var name) -> create(kind, name);
             case OperatorCommand.RemoveObject(var kind, var name) -> remove(kind, name);
             case OperatorCommand.Drain(int node, var drain) -> drain(node, drain);
+            case OperatorCommand.NodeDown(int node, int seconds) ->
+                FaultInjector.ofFaults(world, world.now.plusSeconds(seconds)).takeDown(node);
             case OperatorCommand.Rebalance _ ->
                 handlers.query(new RebalanceServices(handlers.id(), List.of(), false))
                         .isPresent();
@@ -168,6 +175,7 @@ final class Operator {
             ledger.deployed(deploy.file(), reply.plan().orElseThrow());
             writers.deployed(before, deploy.file(), deploy.prune());
             order.deployed(deploy.file().stack(), world.now);
+            plans.expect(before, reply.plan().orElseThrow());
         });
         deployed.ifPresentOrElse(
                 reply -> model.deployed(deploy, reply.plan().orElseThrow()), () -> model.refused(handlers.refusal()));
@@ -184,6 +192,7 @@ final class Operator {
 
     private boolean rollback(String stack, int to) {
         boolean aborts = to == 0 && isOpen(stack);
+        var before = world.leader.withPendingRequests();
         var begun = handlers.query(new StackRequests.Rollback(
                 handlers.id(),
                 stack,
@@ -192,6 +201,7 @@ final class Operator {
                 handlers.misleadingMessage(stack, true)));
         begun.ifPresent(reply -> ledger.planned(reply.plan().orElseThrow()));
         begun.ifPresent(reply -> model(stack).rolledBack(reply.plan().orElseThrow(), aborts));
+        begun.ifPresent(reply -> plans.expect(before, reply.plan().orElseThrow()));
         return begun.isPresent();
     }
 

@@ -51,6 +51,9 @@ sealed interface OperatorCommand {
 
     record Drain(int node, boolean drain) implements OperatorCommand {}
 
+    /** The node is unreachable and marked down for the given time. */
+    record NodeDown(int node, int seconds) implements OperatorCommand {}
+
     record Rebalance() implements OperatorCommand {}
 
     /** {@code interrupted}: whatever drives the move dies after it has begun. */

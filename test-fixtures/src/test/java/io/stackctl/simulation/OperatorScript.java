@@ -51,6 +51,9 @@ final class OperatorScript {
     /** Draws backups and restores, for the same reason. */
     private final SplittableRandom backups;
 
+    /** Draws retries, late crashes and missing nodes, for the same reason. */
+    private final SplittableRandom pipeline;
+
     private final Map<String, StackFile> files = new TreeMap<>();
     private final List<OperatorCommand> script = new ArrayList<>();
     private final boolean twoStacks;
@@ -70,6 +73,7 @@ final class OperatorScript {
         compose = new SplittableRandom(seed * 73 + 29);
         lifecycle = compose.nextInt(4) == 0;
         backups = new SplittableRandom(seed * 79 + 31);
+        pipeline = new SplittableRandom(seed * 101 + 43);
         twoStacks = oneIn(4);
         migrations = oneIn(2);
     }
@@ -92,9 +96,17 @@ final class OperatorScript {
             script.add(new OperatorCommand.Backup("a"));
         }
         int commands = 2 + random.nextInt(oneIn(8) ? 14 : 5);
+        if (pipeline.nextInt(8) == 0) {
+            retryBadRelease();
+            commands -= 2;
+        }
         for (int i = 0; i < commands; i++) {
             var stack = twoStacks && oneIn(3) ? "b" : "a";
-            script.add(i == 0 || !files.containsKey(stack) ? deploy(stack) : command(stack));
+            OperatorCommand command = i == 0 || !files.containsKey(stack) ? deploy(stack) : command(stack);
+            if (command instanceof OperatorCommand.Deploy && pipeline.nextInt(12) == 0) {
+                script.add(missingNode());
+            }
+            script.add(command);
             if (volumes && storage.nextInt(3) == 0) {
                 script.add(new OperatorCommand.Wait(storage.nextInt(7_000)));
                 script.add(volumeCommand(stack));
@@ -110,6 +122,10 @@ final class OperatorScript {
             }
             script.add(new OperatorCommand.Wait(
                     oneIn(3) ? 20_000 : oneIn(2) ? random.nextInt(1_500) : random.nextInt(7_000)));
+            if (pipeline.nextInt(command instanceof OperatorCommand.Deploy ? 8 : 20) == 0) {
+                script.add(command);
+                script.add(new OperatorCommand.Wait(pipeline.nextInt(15_000)));
+            }
         }
         if (volumes && storage.nextBoolean()) {
             script.add(new OperatorCommand.CreateSharedNamesake("a_data"));
@@ -117,6 +133,30 @@ final class OperatorScript {
         }
         script.add(new OperatorCommand.Wait(100));
         return List.copyOf(script);
+    }
+
+    /** Updates every service, one of them to a version that fails, and presses the pipeline's retry button. */
+    private void retryBadRelease() {
+        StackFile before = Objects.requireNonNull(files.get("a"));
+        var services = new TreeMap<String, ServiceFile>();
+        before.services().forEach((name, service) -> {
+            ServiceFile next = service.copy();
+            String bad = pipeline.nextBoolean() ? "broken:" : "late:";
+            next.image = (name.equals("web") ? bad : "good:") + ++tags;
+            services.put(name, next);
+        });
+        var file = new StackFile("a", services, before.password(), before.internal());
+        files.put("a", file);
+        var deploy = new OperatorCommand.Deploy(file, false, 0, Optional.empty(), false, false, 0);
+        var wait = new OperatorCommand.Wait(5_000 + pipeline.nextInt(25_000));
+        script.addAll(List.of(deploy, wait, deploy, wait));
+    }
+
+    private OperatorCommand missingNode() {
+        int node = pipeline.nextInt(3);
+        return pipeline.nextBoolean()
+                ? new OperatorCommand.Drain(node, true)
+                : new OperatorCommand.NodeDown(node, 5 + pipeline.nextInt(40));
     }
 
     private OperatorCommand command(String stack) {
@@ -293,6 +333,9 @@ final class OperatorScript {
 
     private void newVersion(ServiceFile service) {
         service.image = image(oneIn(3));
+        if (pipeline.nextInt(8) == 0) {
+            service.image = "late:" + tags;
+        }
         service.preDeploy = preDeploy();
     }
 

@@ -152,7 +152,7 @@ final class ServiceFile {
                 .restart(new Restart(
                         oneShot || noRestart ? Restart.Condition.NONE : Restart.Condition.ANY,
                         Duration.ofSeconds(2),
-                        1,
+                        Images.crashesLate(Images.name(image)) ? 3 : 1,
                         Duration.ZERO))
                 .update(rollout(rollsBack ? Rollout.OnFailure.ROLLBACK : Rollout.OnFailure.PAUSE))
                 .rollback(rollout(Rollout.OnFailure.PAUSE))

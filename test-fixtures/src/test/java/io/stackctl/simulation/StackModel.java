@@ -287,6 +287,9 @@ final class StackModel implements Invariant {
             case Verdict.Failed(var why, var _) -> failed(waiting, why);
             case Verdict.Superseded _, Verdict.Removed _ -> {}
         }
+        if (verdict instanceof Verdict.Converged) {
+            NoSuccessWhileCrashing.checkExit(world, expected.steps());
+        }
         this.verdict = Optional.of(verdict);
         world.coverage.count("exit " + verdict.getClass().getSimpleName());
         wait = Optional.empty();

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.node.store.LogFormat;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SortedMap;
@@ -43,6 +45,9 @@ final class World {
     final SortedMap<NodeId, Agent> agents = new TreeMap<>();
     /** The agents of removed nodes. They no longer reach a manager, but their tasks run until their leases expire. */
     final List<Agent> gone = new ArrayList<>();
+
+    /** How the containers of a slot behave whatever their image, in the terms of {@link Images}. */
+    final Map<Slot, String> slotBehaviors = new TreeMap<>();
 
     final List<Invariant> invariants;
     FaultRates weather = FaultRates.FINE;

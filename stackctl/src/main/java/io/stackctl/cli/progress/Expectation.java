@@ -3,7 +3,9 @@ package io.stackctl.cli.progress;
 import io.stackctl.cli.client.Responses.DeployResult;
 import io.stackctl.cli.client.Responses.ServiceChangeResult;
 import io.stackctl.cluster.Revision;
+import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.plan.Subject;
 import java.util.List;
 
 /**
@@ -25,6 +27,14 @@ public record Expectation(
         boolean rollback) {
     public Expectation(Revision revision, long stackRevision, boolean changed, List<PlanStep> steps) {
         this(revision, stackRevision, changed, steps, List.of(), false);
+    }
+
+    /** Whether the plan creates or changes the service. */
+    boolean changes(String service) {
+        var subject = new Subject(ObjectKind.SERVICE, service);
+        return steps.stream()
+                .anyMatch(step -> step.subject().equals(subject)
+                        && (step instanceof PlanStep.Create || step instanceof PlanStep.Change));
     }
 
     /** Returns a copy for a requested rollback. */

@@ -12,6 +12,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.problem.ProblemLimits;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.view.StackPhase;
 import java.time.Instant;
 import java.util.Comparator;
@@ -298,9 +299,8 @@ public record ServiceHealth(
                 return slot.task();
             }
             Task current = slot.task().get();
-            boolean restarting = slot.stage() == SlotView.Stage.DONE
-                    ? isCrashLooping(current)
-                    : current.attempts().consecutive() > 0;
+            boolean restarting =
+                    slot.stage() == SlotView.Stage.DONE ? isCrashLooping(current) : SlotHealth.restarts(current) > 0;
             return restarting ? lastEndedTaskInSlot(current) : Optional.empty();
         }
 

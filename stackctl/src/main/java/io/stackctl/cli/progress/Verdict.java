@@ -5,9 +5,12 @@ import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.schedule.Place;
 import io.stackctl.view.StackPhase;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,11 +51,11 @@ public sealed interface Verdict {
             case ABSENT, REMOVING -> new Removed();
             case ROLLED_BACK ->
                 // A rollback that predates this deploy, or that was requested, is the intended state.
-                !newer && (expected.rollback() || !expected.changed()) ? settled(status) : rolledBack(status);
+                !newer && (expected.rollback() || !expected.changed()) ? settled(status, expected) : rolledBack(status);
             case ROLLING ->
                 replaced && !isRollingBack(status) ? new Superseded(status.stackRevision()) : new InProgress();
             case PAUSED -> replaced ? new Superseded(status.stackRevision()) : paused(status, expected);
-            case SETTLED -> newer ? new Superseded(status.stackRevision()) : settled(status);
+            case SETTLED -> newer ? new Superseded(status.stackRevision()) : settled(status, expected);
         };
     }
 
@@ -121,6 +124,26 @@ public sealed interface Verdict {
         return status.services().stream()
                 .anyMatch(service -> service.service().progress() instanceof Progress.Rolling rolling
                         && rolling.direction() == Progress.Direction.BACK);
+    }
+
+    /** The manager watches for crashes only until the release settles, but the command also waits for every slot to serve. */
+    private static Verdict settled(StackStatus status, Expectation expected) {
+        Verdict verdict = settled(status);
+        if (!(verdict instanceof Converged)) {
+            return verdict;
+        }
+        for (ServiceState service : status.services()) {
+            for (Place place : SlotView.slots(status, service).kept()) {
+                Optional<Task> crash = SlotHealth.crashLoop(service.spec(), place, status.at());
+                if (crash.isPresent() && expected.changes(service.name())) {
+                    return new Failed(
+                            "service " + service.shortName() + " is crash-looping: "
+                                    + TaskDescriptions.cause(crash.get()),
+                            List.of(crash.get().id().value()));
+                }
+            }
+        }
+        return verdict;
     }
 
     /**

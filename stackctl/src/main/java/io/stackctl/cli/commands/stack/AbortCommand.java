@@ -71,6 +71,8 @@ public final class AbortCommand implements Callable<Integer> {
             var revision = unfinishedRevision(found);
             var message = "aborted revision " + revision.number();
             var started = client.rollback(stack, 0, StackInput.author(context), message, allowPending, lock);
+            RollbackText.lines(client, stack, started)
+                    .forEach(line -> printer.showMessage(line, context.clock().instant()));
             DataLossText.print(started.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();

@@ -17,10 +17,25 @@ import io.stackctl.spec.backup.BackupPolicy;
 import io.stackctl.spec.backup.BackupSettings;
 import io.stackctl.spec.backup.PolicyLabel;
 import java.util.List;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.backup.BackupPolicy;
+import io.stackctl.spec.backup.BackupSettings;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The part of a deploy that concerns backups. */
 final class DeployBackups {
+    private static final Pattern BACKUP_NOTE = Pattern.compile("\\(backup ([0-9a-f]{8,64})\\)$");
+
     private DeployBackups() {}
+
+    /** The ID that {@link #backUp} put in the revision's message. Only for display, because users can write the same text. */
+    static Optional<String> backupOf(StackRevision revision) {
+        Matcher note = BACKUP_NOTE.matcher(revision.message());
+        return note.find() ? Optional.of(note.group(1)) : Optional.empty();
+    }
 
     /**
      * Backs up the stack's data, and returns the request with the backup's ID appended to its history message.

@@ -84,6 +84,8 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand 
                         text -> printer.showMessage(text, context.clock().instant()))) {
             var started =
                     client.rollback(stack, targetRevision, StackInput.author(context), message, allowPending, lock);
+            RollbackText.lines(client, stack, started)
+                    .forEach(line -> printer.showMessage(line, context.clock().instant()));
             DataLossText.print(started.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();

@@ -1,0 +1,130 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Attempts;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecVersion;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.ServiceSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Recognizes slots that are unavailable for a reason other than the spec being rolled out, such as a lost node or
+ * damaged data. They neither fail nor hold up the update of the other slots.
+ */
+final class BrokenSlots {
+    /**
+     * The restart history of a task that replaces a broken one. The slot's run of failures began under an earlier spec, so
+     * it stays longer than the restart count until a task has run long enough to reset it.
+     */
+    private static final Attempts ALREADY_FAILING = new Attempts(0, 1, 0, List.of());
+
+    /** A start counts as stalled after twice the time that a healthy task needed, plus this margin. */
+    private static final Duration STALL_MARGIN = Duration.ofSeconds(10);
+
+    private final TickDraft draft;
+    private final Service service;
+    private Optional<List<Task>> healthy = Optional.empty();
+
+    /** An instance is valid for one step of a rollout. */
+    BrokenSlots(TickDraft draft, Service service) {
+        this.draft = draft;
+        this.service = service;
+    }
+
+    /** Whether the slot was broken before it got the task's spec, and has not failed in a new way since. */
+    static boolean wasAlreadyBroken(Place place, Task task) {
+        if (task.attempts().consecutive() <= task.attempts().total()) {
+            return false;
+        }
+        boolean exited = task.phase().failure() || task.phase() == Phase.COMPLETE;
+        if (!exited || task.attempts().total() > 0) {
+            return true;
+        }
+        return SlotHealth.previousExit(place, task)
+                .filter(previous -> previous.phase() == task.phase()
+                        && previous.status().exitCode().equals(task.status().exitCode()))
+                .isPresent();
+    }
+
+    /** Corrects the restart history of the ended task's successor, if the slot has now failed in a new way. */
+    static Attempts attemptsAfter(Place place, Task ended, Attempts next) {
+        if (next.consecutive() <= next.total() || wasAlreadyBroken(place, ended)) {
+            return next;
+        }
+        return new Attempts(next.total(), next.total(), next.early(), next.recent());
+    }
+
+    /** The restart history for the task that updates the slot. */
+    Attempts attemptsOfReplacement(Place place) {
+        Task old = place.isOccupied() ? place.occupants().getFirst() : place.newest();
+        if (isHealthy(place, old) || !SlotHealth.isLongRunning(draft.spec(service))) {
+            return Attempts.NONE;
+        }
+        return wasAlreadyBroken(place, old) || failsAlone(place, old) ? ALREADY_FAILING : Attempts.NONE;
+    }
+
+    /** Whether the task does not work although its spec works in another slot. */
+    private boolean failsAlone(Place place, Task task) {
+        if (!worksSomewhere(draft.spec(task))) {
+            return false;
+        }
+        return task.phase().failure()
+                || SlotHealth.restarts(task) > 1
+                || task.status().unhealthy()
+                || isBlocked(place, task)
+                || isStalled(task);
+    }
+
+    boolean worksSomewhere(ServiceSpec spec) {
+        return healthyTasks().stream().anyMatch(task -> spec.keepsTasksOf(draft.spec(task)));
+    }
+
+    /** Whether nothing runs in the slot, and its task waits for a node or for its data. */
+    boolean isBlocked(Place place, Task task) {
+        boolean waits = draft.isLost(task.node())
+                || task.volumeWait().isPresent()
+                || task.waitsFor(WaitReason.Unschedulable.class)
+                || task.waitsFor(WaitReason.LeaseHolder.class);
+        return waits && !Replacement.hasServingTask(draft, place);
+    }
+
+    /** Whether the task has been starting for much longer than a healthy task needed. */
+    boolean isStalled(Task task) {
+        if (task.phase() != Phase.STARTING || healthyTasks().isEmpty()) {
+            return false;
+        }
+        Task example = healthyTasks().getFirst();
+        Duration usual = Duration.between(
+                example.notBefore(), example.status().runningSince().orElse(example.notBefore()));
+        return SlotRolloutStates.hasPassed(
+                draft, service, task.status().at().plus(usual.multipliedBy(2)).plus(STALL_MARGIN));
+    }
+
+    /** One healthy task of each spec version. */
+    private List<Task> healthyTasks() {
+        if (healthy.isEmpty()) {
+            Map<SpecVersion, Task> byVersion = new TreeMap<>();
+            for (Place place : draft.slotIndex(service).places()) {
+                for (Task task : place.occupants()) {
+                    if (!byVersion.containsKey(task.version()) && isHealthy(place, task)) {
+                        byVersion.put(task.version(), task);
+                    }
+                }
+            }
+            healthy = Optional.of(List.copyOf(byVersion.values()));
+        }
+        return healthy.get();
+    }
+
+    private boolean isHealthy(Place place, Task task) {
+        return Replacement.isServing(draft, task) && !RolloutMonitor.isOnProbation(draft, service, place, task);
+    }
+}

@@ -1,0 +1,99 @@
+package io.stackctl.rollout;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Constraints;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
+import io.stackctl.spec.Constraint;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
+import java.util.List;
+
+/** Decides which tasks a rollout replaces. The planner counts them, and the updater replaces them. */
+public final class SlotUpdates {
+    private SlotUpdates() {}
+
+    /** Whether the task must be replaced to match the spec. The rule follows Docker's test for stale tasks. */
+    public static boolean isOutdated(ClusterState state, ServiceSpec desired, Task task) {
+        ServiceSpec actual = state.spec(task.spec());
+        if (!desired.keepsTasksOf(actual)) {
+            return true;
+        }
+        if (task.node().isEmpty()) {
+            // The scheduler places a task by its own spec, so it must not keep the old placement.
+            return !desired.placement().equals(actual.placement());
+        }
+        List<Constraint> constraints = desired.placement().constraints();
+        return !constraints.equals(actual.placement().constraints())
+                && state.nodes()
+                        .get(task.node().get())
+                        .filter(node -> !Constraints.match(constraints, node))
+                        .isPresent();
+    }
+
+    /** Whether the slot has a task of the spec, or has exhausted its restarts with one. */
+    public static boolean hasSpec(ClusterState state, ServiceSpec spec, Place place) {
+        return place.occupants().stream().anyMatch(task -> !isOutdated(state, spec, task))
+                || place.finalAttempt()
+                        .filter(task -> !isOutdated(state, spec, task))
+                        .isPresent();
+    }
+
+    /** Whether a new task for the slot could be scheduled at all. */
+    public static boolean isReplaceable(ClusterState state, Place place) {
+        return switch (place.slot()) {
+            case Slot.Replica _ -> true;
+            case Slot.OnNode(var id) ->
+                state.nodes().get(id).map(Node::takesNewTasks).orElse(false);
+        };
+    }
+
+    /**
+     * Whether the slot exhausted its restarts with this spec before the rollout, which gives it one more attempt. A
+     * project has its own rule for ended tasks.
+     */
+    public static boolean needsRetry(ClusterState state, ServiceSpec spec, Progress.Rolling rolling, Place place) {
+        Task last = place.finalAttempt().orElse(null);
+        if (last == null
+                || !last.phase().failure()
+                || !SlotHealth.isKeptRunning(spec)
+                || ProjectLifecycle.applies(spec)) {
+            return false;
+        }
+        return last.creationOrder().compareTo(rolling.startPosition()) < 0
+                && place.endedBy(rolling.startedAt())
+                && !isOutdated(state, spec, last)
+                && isReplaceable(state, place);
+    }
+
+    /** How many existing slots change their task if the planned service's rollout succeeds. */
+    public static int count(ClusterState state, Service planned, ServiceSpec spec) {
+        if (spec.schedule().isPresent() || planned.progress() instanceof Progress.Paused) {
+            return 0;
+        }
+        Slots slots = Slots.of(planned, spec, Place.all(state.tasks().of(planned.id())), state.nodes());
+        int begun = 0;
+        int outdated = 0;
+        // New slots are filled first, and count toward a canary.
+        int withSpec = slots.missing().size();
+        for (Place place : slots.kept()) {
+            if (hasSpec(state, spec, place)) {
+                withSpec++;
+                boolean handingOver = place.isOccupied()
+                        && isOutdated(state, spec, place.occupants().getFirst());
+                boolean retried = planned.progress() instanceof Progress.Rolling rolling
+                        && needsRetry(state, spec, rolling, place);
+                begun += handingOver || retried ? 1 : 0;
+            } else if (isReplaceable(state, place)) {
+                outdated++;
+            }
+        }
+
+        return begun + Math.clamp((long) planned.canary().orElse(Integer.MAX_VALUE) - withSpec, 0, outdated);
+    }
+}
