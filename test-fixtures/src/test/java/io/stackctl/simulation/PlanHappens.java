@@ -81,7 +81,11 @@ final class PlanHappens implements Invariant {
             }
             // A project's plan lists its ended tasks separately.
             boolean revived = !was.alive() && !ProjectLifecycle.applies(spec);
-            restarted += revived || !world.state.spec(is.spec()).keepsTasksOf(before.spec(was.spec())) ? 1 : 0;
+            ServiceSpec oldSpec = before.spec(was.spec());
+            ServiceSpec newSpec = world.state.spec(is.spec());
+            boolean updated =
+                    !newSpec.keepsTasksOf(oldSpec) || !newSpec.placement().equals(oldSpec.placement());
+            restarted += revived || updated ? 1 : 0;
         }
         Violation.unless(
                 planned == restarted,
