@@ -3,6 +3,7 @@ package io.stackctl.backup;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.lineage.BackupLines;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,6 +129,43 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
 
     public boolean isFromCluster(ClusterState state) {
         return state.settings().id().map(Object::toString).orElse("").equals(clusterId());
+    }
+
+    /** The tags that place a new snapshot in the lines of its cluster and its volumes. */
+    static List<String> lineTags(ClusterState state) {
+        return List.of(
+                tag("line", state.settings().backupLines().current().toEpochMilli()),
+                tag("revision", state.revision().value()));
+    }
+
+    /** The cluster's line of backups. A snapshot without the tag belongs to {@link BackupLines#ORIGINAL}. */
+    public Instant line() {
+        return Instant.ofEpochMilli(number("line"));
+    }
+
+    /** The cluster and its line, as {@code --cluster} accepts them. */
+    public String origin() {
+        return clusterId() + "/" + (line().equals(BackupLines.ORIGINAL) ? "original" : line().toString());
+    }
+
+    /** Whether this very cluster took the snapshot, and not a copy or an ancestor with the same ID. */
+    public boolean isInLineOf(ClusterState state) {
+        return isFromCluster(state)
+                && line().equals(state.settings().backupLines().current());
+    }
+
+    /** Whether the cluster took the snapshot, or inherited it when it was restored. */
+    public boolean isInHistoryOf(ClusterState state) {
+        return isFromCluster(state) && state.settings().backupLines().includes(line(), time);
+    }
+
+    /** Whether the subject's data was deleted or abandoned later, so that a volume of that name now has other data. */
+    boolean predatesDeletion(ClusterState state, Subject subject) {
+        return subject.kind() == Kind.VOLUME
+                && isInHistoryOf(state)
+                && state.settings().backupLines().deletions().stream()
+                        .anyMatch(deletion -> deletion.covers(subject.name(), subject.copy())
+                                && number("revision") <= deletion.revision());
     }
 
     /** Whether {@code target} names one of the snapshot's stacks, services or volumes. */

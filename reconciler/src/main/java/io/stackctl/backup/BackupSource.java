@@ -91,6 +91,7 @@ public record BackupSource(
     public List<String> tags(ClusterState state, String backup, boolean manual) {
         var tags = new ArrayList<>(List.of(BackupSnapshot.MARKER, BackupSnapshot.tag("backup", backup)));
         state.settings().id().ifPresent(id -> tags.add(BackupSnapshot.tag("cluster", id)));
+        tags.addAll(BackupSnapshot.lineTags(state));
         subjects.forEach(subject -> tags.add(BackupSnapshot.tag("subject", subject.key())));
         hostPaths.forEach((name, path) -> tags.add(BackupSnapshot.tag("host-path", name + ":" + path)));
         stacks().forEach(stack -> tags.add(BackupSnapshot.tag("stack", stack)));

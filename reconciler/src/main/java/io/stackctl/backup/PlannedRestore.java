@@ -3,7 +3,9 @@ package io.stackctl.backup;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume.Restore;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.volume.VolumeReasons;
 import java.util.List;
+import java.util.Optional;
 
 /** The restore of one copy of a volume. */
 public record PlannedRestore(String volume, Restore restore) {
@@ -16,9 +18,30 @@ public record PlannedRestore(String volume, Restore restore) {
                 .toList();
     }
 
+    /** Keeps tasks from starting without the copy until an operator restores or abandons it. */
+    static PlannedRestore withoutBackup(ClusterState state, VolumeCopy copy) {
+        var hostname = VolumeReasons.name(state, copy.node());
+        return new PlannedRestore(
+                copy.name(),
+                new Restore("", "", "", copy.node().value(), hostname, copy.node(), Optional.empty(), 0, ""));
+    }
+
     /** The node that receives the data, once it is chosen. */
     public NodeId node() {
         return restore.to().orElseThrow();
+    }
+
+    public Optional<BackupSnapshot> snapshotIn(List<BackupSnapshot> snapshots) {
+        return snapshots.stream()
+                .filter(snapshot -> snapshot.id().equals(restore.snapshot()))
+                .findFirst();
+    }
+
+    /** Whether the snapshot holds the data of an earlier volume with the same name. */
+    boolean restoresDeletedVolume(ClusterState state, BackupSnapshot snapshot) {
+        return snapshot.subjects().stream()
+                .anyMatch(subject ->
+                        subject.name().equals(restore.directory()) && snapshot.predatesDeletion(state, subject));
     }
 
     /** A new copy replaces no existing one, so its source node is its target node. */

@@ -38,10 +38,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
         for (var match : new SnapshotMatcher(saved).newestMatches(snapshots, Optional::of)) {
             var planned = match.planned();
             var copy = new VolumeCopy(planned.volume(), planned.restore().from());
-            var snapshot = snapshots.stream()
-                    .filter(found -> found.id().equals(planned.restore().snapshot()))
-                    .findFirst()
-                    .orElseThrow();
+            var snapshot = planned.snapshotIn(snapshots).orElseThrow();
             var recordedCopies = VolumeCopy.volume(saved, copy.name()).copies();
             // The state may have been saved before the copy's first task started.
             boolean missingFromState = !users.of(copy.name()).isEmpty()
@@ -51,6 +48,12 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                                     && snapshot.time().isAfter(saved.at())));
             if (lost.test(copy.node())
                     && (missingFromState || (match.replacesExistingCopy() && copies.contains(copy)))) {
+                if (planned.restoresDeletedVolume(saved, snapshot)) {
+                    warnings.add("volume " + copy.name()
+                            + " was deleted or abandoned after its last backup; to use that earlier data, run `stackctl backup restore --id "
+                            + snapshot.shortId() + " " + copy.name() + "`");
+                    continue;
+                }
                 restores.put(copy, planned.restore());
                 if (snapshot.live()) {
                     warnings.add("the backup of volume " + copy.name()
@@ -78,8 +81,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                     warnings.add("volume " + copy.name() + " was on node " + hostname
                             + " and has no backup; its tasks wait until you " + VolumeReasons.lost(copy.name()));
                 } else {
-                    var hold = new Restore(
-                            "", "", "", copy.node().value(), hostname, copy.node(), Optional.empty(), 0, "");
+                    var hold = PlannedRestore.withoutBackup(saved, copy).restore();
                     restores.put(copy, hold);
                     warnings.add(VolumeReasons.restoreInProgress(copy.name(), hold));
                 }
@@ -130,7 +132,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
     private static List<Change> clearLostSlots(ClusterState saved, Predicate<NodeId> lost) {
         return saved.services()
                 .values()
-                .filter(service -> !VolumeMount.isOneOff(saved.spec(service)))
+                .filter(service -> saved.specs().contains(service.spec()) && !VolumeMount.isOneOff(saved.spec(service)))
                 .flatMap(service -> Place.all(saved.tasks().of(service.id())).stream())
                 .filter(place -> place.occupants().stream().anyMatch(Task::alive)
                         && place.tasks().stream()

@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeOperations;
@@ -43,6 +44,16 @@ public final class RestoreOperations {
                                     .nodes())) {
                 return new Outcome.Refused(
                         "the location of volume " + requested.volume() + " is changing; run the command again");
+            }
+            var unknown = BackupSources.servicesWithoutSpec(state)
+                    .map(Service::name)
+                    .filter(name -> volume.claims()
+                            .keys()
+                            .anyMatch(claim -> claim.service().equals(name)))
+                    .findFirst();
+            if (unknown.isPresent()) {
+                return new Outcome.Refused("service " + unknown.get() + " uses volume " + volume.name()
+                        + " and cannot be stopped, because its spec is missing; see `stackctl doctor`");
             }
             var job = tasks(state, requested)
                     .filter(task -> task.shouldRun()

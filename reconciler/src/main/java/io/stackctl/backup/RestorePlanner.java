@@ -69,8 +69,8 @@ public final class RestorePlanner {
     }
 
     private Plan plan(List<BackupSnapshot> snapshots) throws RestoreRefusal {
-        List<BackupSnapshot> targetSnapshots = snapshots.stream()
-                .filter(snapshot -> snapshot.kind() == Kind.VOLUME && snapshot.matches(options.target()))
+        List<BackupSnapshot> targetSnapshots = SnapshotChoice.ofTarget(state, snapshots, options.target()).stream()
+                .filter(snapshot -> snapshot.kind() == Kind.VOLUME)
                 .sorted(BackupSnapshot.OLDEST_FIRST)
                 .toList();
         if (targetSnapshots.isEmpty()) {
@@ -88,6 +88,10 @@ public final class RestorePlanner {
         }
         List<PlannedRestore> restores = place(matches);
         warnAboutIncompleteRestores(restores);
+        for (PlannedRestore planned : restores) {
+            warnAboutOrigin(planned, planned.snapshotIn(snapshots).orElseThrow());
+            warnIfUnmounted(planned.volume());
+        }
         return new Plan(restores, List.copyOf(warnings));
     }
 
@@ -253,10 +257,23 @@ public final class RestorePlanner {
         if (sourceCopyExists && (requested.isEmpty() || requested.get().equals(from))) {
             return from;
         }
-        NodeId node = requested.isPresent() ? requested.get() : placement.choose(group);
+        NodeId node = requested.isPresent() ? requested.get() : chooseFreeNode(placement, group);
         checkNewNode(placement, group, node);
         checkVolumesLeftBehind(group, sourceCopyExists);
         return node;
+    }
+
+    private NodeId chooseFreeNode(RestorePlacement placement, List<PlannedRestore> group) throws RestoreRefusal {
+        try {
+            return placement.choose(group);
+        } catch (RestoreRefusal refusal) {
+            if (includesVolume(group, options.target())) {
+                throw refusal;
+            }
+            throw new RestoreRefusal(refusal.getMessage()
+                    + ", or restore the other volumes one by one with `stackctl backup restore --from "
+                    + group.getFirst().restore().hostname() + " VOLUME`");
+        }
     }
 
     private void checkNewNode(RestorePlacement placement, List<PlannedRestore> group, NodeId id) throws RestoreRefusal {
@@ -293,6 +310,24 @@ public final class RestorePlanner {
                 }
                 warnings.add(problem + "its tasks wait until you " + VolumeReasons.lost(other.name()));
             }
+        }
+    }
+
+    private void warnAboutOrigin(PlannedRestore planned, BackupSnapshot snapshot) {
+        if (!snapshot.isInHistoryOf(state)) {
+            warnings.add("backup " + snapshot.backupId() + " was taken by another cluster, " + snapshot.origin());
+        }
+        if (planned.restoresDeletedVolume(state, snapshot)) {
+            warnings.add("backup " + snapshot.backupId() + " has the data from before volume "
+                    + planned.restore().directory() + " was deleted or abandoned");
+        }
+    }
+
+    private void warnIfUnmounted(String volume) {
+        if (options.asStack().isEmpty() && users.of(volume).isEmpty()) {
+            warnings.add("no service mounts volume " + volume
+                    + "; if it was renamed, copy the restored data with `stackctl volume export " + volume
+                    + " | stackctl volume import --replace NEW_NAME`");
         }
     }
 

@@ -26,7 +26,7 @@ public final class Retention {
     private Retention() {}
 
     /**
-     * Returns the snapshots to delete. A snapshot expires only if this cluster took it, and every volume or dump in it
+     * Returns the snapshots to delete. A snapshot expires only if it is in the current line, and every volume or dump in it
      * can still be backed up and has a policy that no longer retains the snapshot.
      */
     public static List<BackupSnapshot> expired(
@@ -40,14 +40,21 @@ public final class Retention {
         // Ignore snapshots dated in the future: they would count as the newest and make valid snapshots expire.
         var candidates = snapshots.stream()
                 .filter(snapshot ->
-                        snapshot.isFromCluster(state) && !snapshot.time().isAfter(now))
+                        snapshot.isInLineOf(state) && !snapshot.time().isAfter(now))
                 .sorted(BackupSnapshot.OLDEST_FIRST.reversed())
                 .toList();
         var series = new TreeMap<String, List<BackupSnapshot>>();
-        candidates.forEach(snapshot -> snapshot.subjects()
-                .forEach(subject -> series.computeIfAbsent(subject.key(), _ -> new ArrayList<>())
-                        .add(snapshot)));
         var kept = new TreeSet<String>();
+        for (var snapshot : candidates) {
+            for (var subject : snapshot.subjects()) {
+                if (snapshot.predatesDeletion(state, subject)) {
+                    kept.add(snapshot.id());
+                } else {
+                    series.computeIfAbsent(subject.key(), _ -> new ArrayList<>())
+                            .add(snapshot);
+                }
+            }
+        }
         series.forEach((subject, newestFirst) -> kept(newestFirst, policies.getOrDefault(subject, List.of()))
                 .forEach(snapshot -> kept.add(snapshot.id())));
         state.volumes().forEach(volume -> volume.restores().forEach(restore -> kept.add(restore.snapshot())));

@@ -107,7 +107,7 @@ final class SnapshotMatcher {
                             .filter(node -> node.description().hostname().equals(snapshot.hostname()))
                             .map(Node::id)))
                     .filter(node -> volume.isOn(node)
-                            ? volume.claimsOn(node).isEmpty()
+                            ? volume.claimsOn(node).isEmpty() || isOnlyRead(volume)
                             : !volume.copies().containsKey(node)
                                     && (users.isGlobal(volume.name())
                                             || volume.copies().isEmpty()));
@@ -130,6 +130,13 @@ final class SnapshotMatcher {
                 .filter(node -> volume.claimsOn(node).isEmpty()
                         || replica.filter(claim -> users.names(volume.name()).contains(claim.service()))
                                 .isEmpty());
+    }
+
+    /** A restore records such a volume's copies, which gives its readers claims although none has data of its own. */
+    private boolean isOnlyRead(LocalVolume volume) {
+        var mounting = users.of(volume.name());
+        return !mounting.isEmpty()
+                && mounting.stream().allMatch(user -> user.mount().readOnly());
     }
 
     private static Optional<NodeId> single(Stream<NodeId> nodes) {

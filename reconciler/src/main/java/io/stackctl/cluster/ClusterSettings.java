@@ -1,6 +1,7 @@
 package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.ClusterSettingsCopy;
+import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Subnet;
 import java.time.Duration;
@@ -31,7 +32,9 @@ import java.util.TreeMap;
  *     elsewhere with an empty one; false in a cluster that was created before volumes had locations
  * @param rotatesLogs whether nodes limit the logs of new tasks for which nothing configures logging
  * @param cleansImages whether a node that is low on disk space removes the unused images that it pulled
+ * @param backupLines separates this cluster's backups from those of its copies and of deleted volumes
  */
+@SuppressWarnings("exports")
 public record ClusterSettings(
         Optional<ClusterId> id,
         int format,
@@ -47,7 +50,8 @@ public record ClusterSettings(
         int wireguardPort,
         boolean waitsForVolumes,
         boolean rotatesLogs,
-        boolean cleansImages) {
+        boolean cleansImages,
+        BackupLines backupLines) {
     /** The same port as Docker's. Docker and stackctl can both use it on one host because their VXLAN IDs differ. */
     public static final int DATA_PATH_PORT = 4789;
 
@@ -107,6 +111,42 @@ public record ClusterSettings(
      */
     public int chosenWireguardPort() {
         return wireguardPort == usualWireguardPort(dataPathPort) ? 0 : wireguardPort;
+    }
+
+    /** Creates the settings of a cluster that has one line of backups. */
+    public ClusterSettings(
+            Optional<ClusterId> id,
+            int format,
+            int taskHistory,
+            List<Subnet> addressPools,
+            int poolPrefix,
+            Optional<Subnet> lastSubnet,
+            Duration nodeDownAfter,
+            Optional<Bytes> contentKey,
+            SortedMap<NodeId, Instant> removedNodes,
+            int dataPathPort,
+            Subnet dataPathRange,
+            int wireguardPort,
+            boolean waitsForVolumes,
+            boolean rotatesLogs,
+            boolean cleansImages) {
+        this(
+                id,
+                format,
+                taskHistory,
+                addressPools,
+                poolPrefix,
+                lastSubnet,
+                nodeDownAfter,
+                contentKey,
+                removedNodes,
+                dataPathPort,
+                dataPathRange,
+                wireguardPort,
+                waitsForVolumes,
+                rotatesLogs,
+                cleansImages,
+                BackupLines.NONE);
     }
 
     /** Creates settings without log rotation and image cleanup. */
@@ -291,6 +331,10 @@ public record ClusterSettings(
 
     public ClusterSettings withImageCleanup(boolean cleans) {
         return ClusterSettingsCopy.of(this).cleansImages(cleans).build();
+    }
+
+    public ClusterSettings withBackupLines(BackupLines lines) {
+        return ClusterSettingsCopy.of(this).backupLines(lines).build();
     }
 
     public ClusterSettings waitingForVolumes(boolean waits) {

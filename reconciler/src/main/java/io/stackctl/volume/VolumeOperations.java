@@ -310,7 +310,8 @@ public final class VolumeOperations {
         return state.tasks()
                 .values()
                 .filter(task -> task.alive() && task.node().filter(nodes).isPresent())
-                .filter(task -> VolumeMount.any(state.spec(task.spec())))
+                .filter(task ->
+                        state.specs().get(task.spec()).filter(VolumeMount::any).isPresent())
                 .filter(task -> VolumeMount.of(state.spec(task.spec()), task.slot()).stream()
                         .anyMatch(mount -> mount.name().equals(name)));
     }

@@ -34,7 +34,8 @@ public final class VolumeUsers {
         var index = new VolumeUsers();
         for (Service service : state.services()) {
             if (!service.removing() && !Claims.isFinishedJob(service)) {
-                index.add(state.spec(service));
+                // A quarantined service may have lost its spec.
+                state.specs().get(service.spec()).ifPresent(index::add);
             }
         }
         for (var stack : state.stacks()) {
@@ -42,7 +43,7 @@ public final class VolumeUsers {
                     .filter(release -> release.revision().awaitsPreDeploy())
                     .ifPresent(release -> release.revision().services().values().stream()
                             .filter(key -> release.changes(key.service()))
-                            .forEach(key -> index.add(state.spec(key))));
+                            .forEach(key -> state.specs().get(key).ifPresent(index::add)));
         }
         return index;
     }

@@ -12,9 +12,11 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
 import io.stackctl.spec.DataDirectory;
@@ -25,6 +27,7 @@ import io.stackctl.spec.NewService;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.backup.BackupPolicy;
 import io.stackctl.spec.backup.PolicyLabel;
+import io.stackctl.volume.VolumeOperations.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,6 +99,43 @@ class BackupScheduleTest {
         repository("offsite", Optional.empty());
         assertThat(problems(1)).isEmpty();
         assertThat(BackupSchedule.updates(state, BackupJob.all(state), at(2))).isEmpty();
+    }
+
+    @Test
+    void retentionNeverDeletesOrCountsTheBackupsOfAnotherCopyOfTheCluster() {
+        repository("offsite", Optional.of("schedule=@hourly; keep-last=1"));
+        deploy(Map.of());
+        var production = state;
+        var all = new ArrayList<>(List.of(snapshot(-50), snapshot(-40)));
+        state = state.with(
+                new Change.PutSettings(state.settings().withBackupLines(BackupLines.NONE.forked(at(-30), at(-30)))));
+        all.addAll(List.of(snapshot(-20), snapshot(-10)));
+
+        assertThat(expired(all)).containsExactly(at(-20));
+        state = production;
+        assertThat(expired(all)).containsExactly(at(-50));
+    }
+
+    @Test
+    void aRecreatedVolumeNeitherExpiresNorSilentlyGetsItsPredecessorsBackups() {
+        state = state.with(new Change.PutSettings(state.settings().withFormat(BackupLines.FORMAT)));
+        repository("offsite", Optional.of("schedule=@hourly; keep-last=1"));
+        deploy(Map.of());
+        var all = new ArrayList<>(List.of(snapshot(-50), snapshot(-40)));
+        var ended = (Outcome.Accepted)
+                VolumeLines.end(state, new VolumeCopy("data", NODE), new Outcome.Accepted(List.of()));
+        state = state.with(ended.changes())
+                .restoredAs(new Revision(state.revision().value() + 1), START);
+
+        var recovery = RecoveryPlan.of(state, _ -> true, all, 1);
+        assertThat(PlannedRestore.all(state.with(recovery.changes())))
+                .map(PlannedRestore::volume)
+                .containsExactly("wal");
+        assertThat(recovery.warnings()).anyMatch(text -> text.contains("data was deleted or abandoned"));
+
+        all.addAll(List.of(snapshot(-20), snapshot(-10)));
+        assertThat(expired(all)).containsExactly(at(-20));
+        assertThat(RecoveryPlan.of(state, _ -> true, all, 1).warnings()).isEmpty();
     }
 
     @Test

@@ -416,4 +416,29 @@ class BackupCommandsTest {
 
         assertThat(run(4, RESTORE).err()).contains("it has no backup", "cannot start: demo_db");
     }
+
+    @Test
+    void aFileRestoreWaitsForOtherNodesOnlyOnRequestAndFailsWithoutThisHostsData() throws IOException {
+        var restore = "cluster restore --advertise-addr 192.0.2.9 --passphrase-file - " + file("sealed");
+        cluster.services.add(Samples.service("db")
+                .task(Samples.serving(1))
+                .task(Samples.serving(2).at(Samples.START.minusSeconds(5)))
+                .build());
+        assertThat(run(0, restore).err()).contains("Only the cluster state is restored");
+        assertThat(run(5, restore + " --timeout 1ms").err()).contains("demo_db is not running");
+
+        cluster.disaster.missingVolumes = List.of("demo_data");
+        assertThat(run(4, restore).out()).contains("swarm join --token");
+        assertThat(run(0, restore + " --detach").err()).contains("lacks the data of demo_data");
+    }
+
+    @Test
+    void restoresThatWaitForOneCauseShareALine() {
+        for (int copy = 0; copy < 24; copy++) {
+            backups.overview.addRestoresBuilder().setVolume("demo_" + copy).setError("too few nodes");
+        }
+        assertThat(run(5, RESTORE + " --timeout 1ms").err())
+                .contains("too few nodes (and 23 more)")
+                .doesNotContain("demo_1");
+    }
 }

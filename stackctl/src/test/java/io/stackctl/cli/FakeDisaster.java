@@ -36,6 +36,7 @@ final class FakeDisaster {
     volatile Optional<Status> failure = Optional.empty();
 
     volatile Optional<RestoreOptionsMessage> restored = Optional.empty();
+    volatile List<String> missingVolumes = List.of();
     volatile String content = "";
     volatile String unlockKey = "";
     volatile String address = "192.0.2.1";
@@ -85,6 +86,7 @@ final class FakeDisaster {
                             .setWorkerToken("SWMTKN-1-digest-secret")
                             .setAddress("192.0.2.9:2377")
                             .setUnlockKey(unlockKey)
+                            .addAllMissingVolumes(missingVolumes)
                             .build());
                 }
                 end(to);

@@ -47,6 +47,8 @@ class ClusterBackupTest {
                         LabCluster.LIMIT,
                         () -> cluster.tasks(manager, "shop").stream()
                                 .anyMatch(task -> task.error().contains("stackctl backup restore shop_data")));
+                assertThat(manager.good("backup", "restore", "--dry-run", "shop_data"))
+                        .contains("old, taken on " + worker.name() + " by this cluster");
                 manager.good("backup", "restore", "shop_data");
                 assertThat(read(manager)).isEqualTo("saved\nsaved\nsecret");
 
@@ -62,6 +64,7 @@ class ClusterBackupTest {
                         manager.address(),
                         "--timeout=2m");
                 assertThat(read(manager)).isEqualTo("saved\nsaved\nsecret");
+                assertThat(manager.run("ps", "shop").err()).doesNotContain("is still on");
                 assertThat(cluster.nodes(manager)).containsOnlyKeys(manager.name());
                 cluster.members()
                         .forEach(member -> assertThat(member.log()).content().doesNotContain(PASSPHRASE));

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -77,6 +79,52 @@ class ReleasedNodesTest {
                 }
             } finally {
                 cluster.keepLogs("released-" + commit);
+            }
+        }
+    }
+
+    @Test
+    void aBackupFileAndARepositoryOfTheFirstReleaseBringBackTheData(@TempDir Path repository) {
+        var release = RELEASED.resolve("32895a6");
+        Commands.require(
+                List.of("tar", "-xzf", release.resolve("repository.tar.gz").toString(), "-C", repository.toString()));
+        try (var cluster = new LabCluster(Lab.start(1), 1)) {
+            var node = cluster.member(1);
+            node.host()
+                    .run("export DOCKER_HOST=" + node.host().engine().address() + "\n" + ENGINE
+                            + "docker volume rm shop_data");
+            var passphrase = "--passphrase-file=" + node.write("passphrase", "test-passphrase");
+            try {
+                node.startDaemon();
+                node.awaitDaemon();
+
+                var restored = node.run(
+                        "cluster",
+                        "restore",
+                        passphrase,
+                        "--advertise-addr",
+                        node.address(),
+                        release.resolve("cluster.backup").toString());
+                assertThat(restored.code()).as(restored.all()).isEqualTo(4);
+                Await.until(
+                        "the database waits for its data",
+                        LabCluster.LIMIT,
+                        () -> cluster.tasks(node, "shop").stream()
+                                .anyMatch(task -> task.error().contains("shop_data has disappeared")));
+                node.good(
+                        "backup",
+                        "repository",
+                        "add",
+                        "--replace",
+                        "--read-only",
+                        passphrase,
+                        "main",
+                        repository.toString());
+                node.good(ClusterRestoreTest.recommended(restored, "backup restore .* shop_data"));
+
+                assertThat(node.good("exec", "shop_db", "cat", "/data/row")).isEqualTo("kept\n");
+            } finally {
+                cluster.keepLogs("released-repository");
             }
         }
     }

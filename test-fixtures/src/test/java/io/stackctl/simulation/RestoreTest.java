@@ -9,12 +9,16 @@ import io.stackctl.backup.RestoreOperations;
 import io.stackctl.backup.RestorePlacement;
 import io.stackctl.backup.RestorePlanner;
 import io.stackctl.backup.RestoreRefusal;
+import io.stackctl.backup.RestoredService;
+import io.stackctl.backup.VolumeCopy;
 import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.NodeBuilder;
@@ -230,6 +234,118 @@ class RestoreTest {
         assertThat(PlannedRestore.all(recovered.state))
                 .anyMatch(one ->
                         one.volume().equals("a_state") && one.restore().error().contains("join another node"));
+    }
+
+    @Test
+    void aRenamedServiceIsRestoredByItsNewName() {
+        deployAndBackUp(DATABASE);
+        steps.deploy("renamed good:1 replicas=1 volume=data volume=logs");
+
+        assertThat(planned("a_renamed", Optional.empty())).containsExactly("a_data n0", "a_logs n0");
+    }
+
+    @Test
+    void aServiceWithoutASpecBlocksOnlyTheRestoreOfItsOwnVolumes() throws RestoreRefusal {
+        deployAndBackUp(DATABASE, "web good:2 replicas=1 volume=uploads");
+        var state = world.state.with(new Change.RemoveSpec(service("a_web").spec()));
+
+        assertThat(begin(state, "a_db")).isInstanceOf(VolumeOperations.Outcome.Accepted.class);
+        assertThat(begin(state, "a_uploads")).asString().contains("its spec is missing");
+        assertThat(PlannedRestore.all(state.with(
+                        RecoveryPlan.of(state, _ -> true, backups.snapshots, 0).changes())))
+                .hasSize(3);
+    }
+
+    @Test
+    void aServiceThatStillLacksAnotherVolumeDoesNotCountAsRestored() {
+        deployAndBackUp("db good:1 replicas=1 volume=data");
+        steps.deploy(DATABASE);
+        assertThat(RestoredService.of(
+                        world.state, service("a_db"), List.of(new VolumeCopy("a_data", new NodeId("n0")))))
+                .isInstanceOf(RestoredService.Running.class);
+        lose("n0");
+
+        steps.accepted(new OperatorCommand.Restore("a", 1, false));
+        world.settle(Duration.ofSeconds(30));
+
+        assertThat(RestoredService.of(
+                        world.state, service("a_db"), List.of(new VolumeCopy("a_data", new NodeId("n1")))))
+                .isInstanceOf(RestoredService.Blocked.class);
+    }
+
+    @Test
+    void aCopyWithoutAFreeNodeSuggestsRestoringTheOtherVolumes() {
+        deployAndBackUp("db good:1 replicas=3 volume=data", "web good:2 replicas=1 volume=uploads");
+        var node = world.state
+                .volumes()
+                .get("a_uploads")
+                .orElseThrow()
+                .nodes()
+                .first()
+                .value();
+        lose(node);
+        var fromNode = backups.snapshots.stream()
+                .filter(snapshot -> snapshot.hostname().equals(node))
+                .toList();
+
+        assertThat(backups.restore(
+                        new RestorePlanner.Options("a", Optional.empty(), Optional.empty(), true), fromNode, false))
+                .isFalse();
+        assertThat(backups.messages).contains("backup restore --from " + node + " VOLUME");
+        assertThat(backups.restore(
+                        new RestorePlanner.Options("a_uploads", Optional.empty(), Optional.empty(), true),
+                        fromNode,
+                        false))
+                .isTrue();
+    }
+
+    @Test
+    void eachCopyOfAReadOnlyVolumeStillFindsItsBackupAfterARecovery() throws RestoreRefusal {
+        deployAndBackUp("reader good:1 replicas=2 volume=data read-only");
+        var state = world.state;
+        var volume = LocalVolume.named("a_data");
+        for (int slot = 1; slot <= 2; slot++) {
+            var old = state.nodes().get(new NodeId("n" + (slot - 1))).orElseThrow();
+            var node = new Node(
+                    new NodeId("m" + slot),
+                    1,
+                    old.role(),
+                    old.availability(),
+                    old.labels(),
+                    old.description(),
+                    old.status(),
+                    world.now,
+                    world.now);
+            volume = volume.with(node.id(), LocalVolume.Copy.CURRENT)
+                    .with(new LocalVolume.Claim("a_reader", slot), node.id());
+            state = state.with(
+                    List.of(new Change.RemoveNode(old.id()), new Change.PutNode(node), new Change.PutVolume(volume)));
+        }
+
+        var plan = RestorePlanner.plan(
+                state, backups.snapshots, new RestorePlanner.Options("a", Optional.empty(), Optional.empty(), false));
+
+        assertThat(plan.restores())
+                .map(one -> one.restore().hostname() + " " + one.node())
+                .containsExactly("n0 m1", "n1 m2");
+        assertThat(plan.warnings()).isEmpty();
+    }
+
+    private VolumeOperations.Outcome begin(ClusterState state, String target) throws RestoreRefusal {
+        var options = new RestorePlanner.Options(target, Optional.empty(), Optional.empty(), false);
+        return RestoreOperations.begin(
+                state,
+                state,
+                RestorePlanner.plan(state, backups.snapshots, options).restores());
+    }
+
+    private Service service(String name) {
+        return world.state
+                .services()
+                .values()
+                .filter(service -> service.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Adds the node, and completes the restores that the leader can then place. */

@@ -29,6 +29,11 @@ public record DiskUsage(long bytes, long freeBytes, long inodes, long freeInodes
         return lowOnSpace() || lowOnInodes();
     }
 
+    /** Whether half of the low-disk threshold stays free for the running tasks after that many bytes are written. */
+    public boolean keepsReserveAfter(long written) {
+        return !new DiskUsage(bytes, 2 * Math.max(0, freeBytes - written), inodes, 2 * freeInodes).low();
+    }
+
     public boolean full() {
         return outOfSpace() || outOfInodes();
     }

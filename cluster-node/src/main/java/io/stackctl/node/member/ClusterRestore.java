@@ -2,11 +2,20 @@ package io.stackctl.node.member;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.stackctl.backup.AbsentVolumes;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterSettings;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.lineage.BackupLines;
+import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.backup.manager.RepositoryRecovery;
 import io.stackctl.node.control.api.BackupMessages;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.request.RestoredState;
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.member.host.HostAddresses;
 import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.member.identity.NodeIdentity;
@@ -17,23 +26,39 @@ import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.RestoredLog;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.wire.BackupCodec;
+import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.RestoreOptionsMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Restores a backup to disk, with this host as the cluster's only manager. */
 public final class ClusterRestore {
     private final NodeConfig config;
+    private final Function<Owner, ContainerRuntime> engines;
 
-    public ClusterRestore(NodeConfig config) {
+    public ClusterRestore(NodeConfig config, Function<Owner, ContainerRuntime> engines) {
         this.config = config;
+        this.engines = engines;
     }
 
+    /**
+     * A restored cluster.
+     *
+     * @param sources describes the backup of each volume copy that the cluster will restore
+     * @param missingVolumes the volumes that services need, and that only an operator can bring back
+     */
     public record RestoreResult(
-            NodeIdentity identity, BackupLabel label, RestoredState cluster, List<String> warnings) {}
+            NodeIdentity identity,
+            BackupLabel label,
+            RestoredState cluster,
+            List<String> warnings,
+            List<String> sources,
+            List<String> missingVolumes) {}
 
     /** The host must not belong to a cluster. A failed restore leaves nothing behind. */
     public RestoreResult run(Path backup, RestoreOptionsMessage options)
@@ -46,20 +71,17 @@ public final class ClusterRestore {
             throw refused(String.valueOf(bindFailure.getMessage()));
         }
         if (!options.hasRepository()) {
-            return write(
-                    prepare(
-                            content(backup, BackupMessages.passphrase(options.getPassphrase())),
-                            options,
-                            listenAddress,
-                            address,
-                            Optional.empty()),
-                    Optional.empty());
+            var content = content(backup, BackupMessages.passphrase(options.getPassphrase()));
+            var restored = prepare(content, options, listenAddress, address, Optional.empty());
+            return write(() -> guardVolumes(content.state(), restored));
         }
         try (var recovery = new RepositoryRecovery(
                 options.getRepository(), config.dataDirectory().resolve(Membership.IMAGES))) {
-            return write(
-                    prepare(recovery.download(), options, listenAddress, address, Optional.of(recovery)),
-                    Optional.of(recovery));
+            var restored = prepare(recovery.download(), options, listenAddress, address, Optional.of(recovery));
+            return write(() -> {
+                recovery.installImages(restored.cluster.state());
+                return restored;
+            });
         } catch (IOException failure) {
             throw new StoreException("cannot download the backup: " + failure.getMessage(), failure);
         }
@@ -78,30 +100,60 @@ public final class ClusterRestore {
             var cluster = RestoredState.of(
                     content.state(), requestedNode, label.manager(), address.toString(), Instant.now());
             if (recovery.isPresent()) {
-                cluster =
-                        cluster.onNewHost(new NodeId(new RandomIds().next()), recovery.get()::keepsNode, Instant.now());
+                // The replaced manager is listed among the removed nodes, with the address that it had.
+                var former = content.state().nodes().get(cluster.self().id()).orElseThrow();
+                cluster = cluster.onNewHost(
+                        former, new NodeId(new RandomIds().next()), recovery.get()::keepsNode, Instant.now());
             }
+            cluster = cluster.with(
+                    List.of(new Change.PutSettings(settings(cluster.state().settings(), options))));
             var self = cluster.self();
             var identity = new NodeIdentity(label.cluster(), self.id(), self.incarnation(), listenAddress, address);
             return new RestoreResult(
                     identity,
                     label,
                     cluster,
-                    recovery.map(RepositoryRecovery::warnings).orElse(List.of()));
-        } catch (RestoredState.NotInBackup unknown) {
+                    recovery.map(RepositoryRecovery::warnings).orElse(List.of()),
+                    recovery.map(RepositoryRecovery::sources).orElse(List.of()),
+                    AbsentVolumes.withoutBackup(cluster.state()));
+        } catch (RestoredState.NotInBackup | DecodeException unknown) {
             throw ClusterInit.invalid(String.valueOf(unknown.getMessage()));
         }
     }
 
-    private RestoreResult write(RestoreResult restored, Optional<RepositoryRecovery> recovery) throws StoreException {
+    /** Begins a new line of backups, and turns volume failover off. This daemon is the only manager, so the format may rise. */
+    private static ClusterSettings settings(ClusterSettings saved, RestoreOptionsMessage options)
+            throws DecodeException {
+        var now = Instant.now();
+        var until = options.getRepository().hasAt()
+                ? BackupCodec.time(options.getRepository().getAt())
+                : now;
+        return saved.withFormat(Math.max(saved.format(), BackupLines.FORMAT))
+                .withBackupLines(saved.backupLines().forked(now, until))
+                .waitingForVolumes(true);
+    }
+
+    private RestoreResult guardVolumes(ClusterState saved, RestoreResult restored) throws IOException {
+        try (var runtime = engines.apply(new Owner(restored.identity.cluster(), restored.identity.node()))) {
+            return HostVolumes.guard(
+                    saved, restored, new UsedVolumes(DataFiles.volumes(config.dataDirectory()), runtime.volumes()));
+        } catch (RuntimeFailure failure) {
+            throw new IOException("cannot check this host's volumes: " + failure.getMessage(), failure);
+        }
+    }
+
+    /** Writes the files that accompany the Raft data, and returns the cluster to store. */
+    private interface Preparation {
+        RestoreResult run() throws IOException;
+    }
+
+    private RestoreResult write(Preparation preparation) throws StoreException {
         var directory = config.dataDirectory();
         // Without an identity, any existing files are left over from an incomplete attempt.
         DataFiles.wipe(directory);
-        var identity = restored.identity;
         try {
-            if (recovery.isPresent()) {
-                recovery.get().installImages(restored.cluster.state());
-            }
+            var restored = preparation.run();
+            var identity = restored.identity;
             RestoredLog.write(
                     directory.resolve(Membership.RAFT),
                     new Peer(identity.node(), identity.incarnation()),
@@ -114,7 +166,7 @@ public final class ClusterRestore {
             throw failed;
         } catch (IOException failure) {
             DataFiles.wipe(directory);
-            throw new StoreException("cannot store the images: " + failure.getMessage(), failure);
+            throw new StoreException("nothing was restored: " + failure.getMessage(), failure);
         }
     }
 

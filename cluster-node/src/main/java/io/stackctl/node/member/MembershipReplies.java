@@ -52,6 +52,8 @@ public final class MembershipReplies {
                 .setNodeId(identity.node().value())
                 .setLabel(BackupMessages.label(restored.label()))
                 .addAllWarnings(restored.warnings())
+                .addAllSources(restored.sources())
+                .addAllMissingVolumes(restored.missingVolumes())
                 .addAllDropped(names(
                         restored.cluster().removedNodes(), restored.cluster().state()))
                 .setWorkerToken(workerToken(restored.cluster().state()))

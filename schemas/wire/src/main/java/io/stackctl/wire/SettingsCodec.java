@@ -3,6 +3,7 @@ package io.stackctl.wire;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.wire.proto.ClusterSettingsMessage;
 import io.stackctl.wire.proto.RemovedNodeMessage;
 
@@ -32,6 +33,17 @@ public final class SettingsCodec {
         if (!settings.dataPathRange().equals(ClusterSettings.DATA_PATH_RANGE)) {
             message.setDataPathRange(Scalars.toMessage(settings.dataPathRange()));
         }
+        for (var fork : settings.backupLines().forks()) {
+            message.addBackupForksBuilder()
+                    .setLine(Scalars.toMessage(fork.line()))
+                    .setInheritsUntil(Scalars.toMessage(fork.inheritsUntil()));
+        }
+        for (var deletion : settings.backupLines().deletions()) {
+            message.addVolumeDeletionsBuilder()
+                    .setVolume(deletion.volume())
+                    .setCopy(deletion.copy())
+                    .setRevision(deletion.revision());
+        }
         return message.setWireguardPort(settings.chosenWireguardPort()).build();
     }
 
@@ -60,6 +72,18 @@ public final class SettingsCodec {
                 message.getWireguardPort(),
                 message.getWaitsForVolumes(),
                 message.getRotatesLogs(),
-                message.getCleansImages());
+                message.getCleansImages(),
+                backupLines(message));
+    }
+
+    private static BackupLines backupLines(ClusterSettingsMessage message) throws DecodeException {
+        return new BackupLines(
+                Decoding.each(
+                        message.getBackupForksList(),
+                        fork -> new BackupLines.Fork(
+                                Scalars.fromMessage(fork.getLine()), Scalars.fromMessage(fork.getInheritsUntil()))),
+                Decoding.each(
+                        message.getVolumeDeletionsList(),
+                        row -> new BackupLines.Deletion(row.getVolume(), row.getCopy(), row.getRevision())));
     }
 }

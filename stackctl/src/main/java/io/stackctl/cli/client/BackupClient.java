@@ -110,7 +110,8 @@ public final class BackupClient {
      * @param node where to put the data; if absent, the manager chooses
      * @param asStack another stack whose volumes receive the data
      */
-    public record Restore(Selector backup, Optional<String> node, Optional<String> asStack, boolean detach) {}
+    public record Restore(
+            Selector backup, Optional<String> node, Optional<String> asStack, boolean detach, boolean skipSpaceCheck) {}
 
     /** The ID that the snapshots of one backup share. */
     public record BackupId(String value) {}
@@ -263,16 +264,14 @@ public final class BackupClient {
         VolumeClient.streamProgress(streamingStub().verifyBackup(selector.toMessage()), progress);
     }
 
-    /** A dry run reports one step for each volume. */
-    public void restore(Restore restore, boolean dryRun, Progress progress)
-            throws ClusterException, InterruptedException {
+    public RestoreCall restore(Restore restore) {
         var request = RestoreBackupRequest.newBuilder()
                 .setBackup(restore.backup().toMessage())
                 .setDetach(restore.detach())
-                .setDryRun(dryRun);
+                .setSkipSpaceCheck(restore.skipSpaceCheck());
         restore.node().ifPresent(request::setNode);
         restore.asStack().ifPresent(request::setAsStack);
-        VolumeClient.streamProgress(streamingStub().restoreBackup(request.build()), progress);
+        return new RestoreCall(streamingStub(), request);
     }
 
     public void cancelRestore(String target) throws ClusterException, InterruptedException {

@@ -67,7 +67,9 @@ public final class DisasterRecoveryClient {
             List<String> removedManagers,
             SwarmClient.Token workerToken,
             String unlockKey,
-            List<String> warnings) {
+            List<String> warnings,
+            List<String> sources,
+            List<String> missingVolumes) {
         /** Omits the secret key. */
         @Override
         public String toString() {
@@ -178,7 +180,9 @@ public final class DisasterRecoveryClient {
                 List.copyOf(reply.getDroppedList()),
                 new SwarmClient.Token(reply.getWorkerToken(), reply.getAddress()),
                 reply.getUnlockKey(),
-                List.copyOf(reply.getWarningsList()));
+                List.copyOf(reply.getWarningsList()),
+                List.copyOf(reply.getSourcesList()),
+                List.copyOf(reply.getMissingVolumesList()));
     }
 
     static BackupMetadata metadata(BackupLabelMessage metadata) {

@@ -17,6 +17,7 @@ import io.stackctl.wire.proto.ImportVolumeStart;
 import io.stackctl.wire.proto.ListVolumesRequest;
 import io.stackctl.wire.proto.ListedVolume;
 import io.stackctl.wire.proto.MoveVolumeRequest;
+import io.stackctl.wire.proto.RestorePlanMessage;
 import io.stackctl.wire.proto.VolumeArchivePart;
 import io.stackctl.wire.proto.VolumeCopyRequest;
 import io.stackctl.wire.proto.VolumeProgress;
@@ -232,6 +233,15 @@ public final class VolumeClient {
     static void streamProgress(
             BlockingClientCall<?, VolumeProgress> call, Progress progress, Consumer<String> committed)
             throws ClusterException, InterruptedException {
+        streamProgress(call, progress, committed, _ -> {});
+    }
+
+    static void streamProgress(
+            BlockingClientCall<?, VolumeProgress> call,
+            Progress progress,
+            Consumer<String> committed,
+            Consumer<RestorePlanMessage> plans)
+            throws ClusterException, InterruptedException {
         try {
             for (var message = call.read(); message != null; message = call.read()) {
                 switch (message.getKindCase()) {
@@ -242,6 +252,7 @@ public final class VolumeClient {
                                 message.getCopied().getBytes(),
                                 message.getCopied().getExpected());
                     case COMMITTED -> committed.accept(message.getCommitted());
+                    case RESTORE_PLAN -> plans.accept(message.getRestorePlan());
                     case KIND_NOT_SET -> {
                         // Sent by a newer manager.
                     }

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 final class StrandedVolumes {
     private StrandedVolumes() {}
 
-    /** {@code serviceTasks} holds the tasks of the service; {@code hostname} maps node IDs to hostnames. */
+    /** {@code serviceTasks} holds the tasks of the service; {@code hostname} is empty for a removed node. */
     static Optional<String> warning(
-            Task task, ServiceSpec spec, List<Task> serviceTasks, Function<NodeId, String> hostname) {
+            Task task, ServiceSpec spec, List<Task> serviceTasks, Function<NodeId, Optional<String>> hostname) {
         var volumes = spec.container().mounts().stream()
                 .filter(mount -> mount instanceof MountSpec.Volume volume && volume.onNodeDisk())
                 .map(mount -> ((MountSpec.Volume) mount).name().orElseThrow())
@@ -35,7 +35,8 @@ final class StrandedVolumes {
                 .max(Comparator.comparing(Task::creationOrder))
                 .flatMap(Task::node)
                 .filter(previousNode -> !task.node().get().equals(previousNode))
-                .map(previousNode -> "previously ran on " + hostname.apply(previousNode) + "; its data in volume "
-                        + volumes + " is still on that node");
+                .flatMap(hostname)
+                .map(previousNode -> "previously ran on " + previousNode + "; its data in volume " + volumes
+                        + " is still on that node");
     }
 }

@@ -216,7 +216,11 @@ public final class TaskRows {
 
     private List<TaskWarning> warnings(NamedTask entry) {
         var warnings = new ArrayList<>(entry.task().status().typedWarnings());
-        StrandedVolumes.warning(entry.task(), spec(entry), entry.service().tasks(), this::hostname)
+        StrandedVolumes.warning(
+                        entry.task(),
+                        spec(entry),
+                        entry.service().tasks(),
+                        id -> nodes.containsKey(id) ? Optional.of(hostname(id)) : Optional.empty())
                 .map(TaskWarning::other)
                 .ifPresent(warnings::add);
         return warnings;

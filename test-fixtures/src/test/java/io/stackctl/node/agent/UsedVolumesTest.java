@@ -61,6 +61,19 @@ class UsedVolumesTest {
         assertThat(used().condition("data")).isEqualTo(VolumeCondition.MISSING);
     }
 
+    @Test
+    void aRestoredClusterAcceptsOnlyAVolumeWithFilesOrOneThatTasksUsed() throws Exception {
+        assertThat(used().expect("data")).isEqualTo(VolumeCondition.MISSING);
+        create("first");
+        assertThat(used().expect("data")).isEqualTo(VolumeCondition.REPLACED);
+        var file = Files.writeString(root.resolve("first/_data/row"), "copied");
+        assertThat(used().expect("data")).isEqualTo(VolumeCondition.INTACT);
+
+        Files.delete(file);
+        used().forget("data");
+        assertThat(used().expect("data")).isEqualTo(VolumeCondition.INTACT);
+    }
+
     private void create(String in) throws Exception {
         directory = in;
         Files.createDirectories(root.resolve(in).resolve("_data"));

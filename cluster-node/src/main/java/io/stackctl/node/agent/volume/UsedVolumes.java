@@ -91,6 +91,28 @@ public final class UsedVolumes {
         }
     }
 
+    /**
+     * Remembers a volume that a restored cluster expects on this node, and returns its condition. A volume counts as
+     * the original if it has files, or if tasks used it here before.
+     */
+    public VolumeCondition expect(String name) throws RuntimeFailure, IOException {
+        var entry = entry(name);
+        if (entry.isEmpty()) {
+            return VolumeCondition.INTACT;
+        }
+        var volume = engine.orElseThrow().find(name);
+        if (volume.isPresent()
+                && (marker(volume.get()).isEmpty()
+                        || VolumeDirectory.of(volume.get()).hasFiles())) {
+            recordAsOriginal(name);
+        } else {
+            Files.createDirectories(entry.get());
+            sync(entry.get().resolve(".."));
+            create(entry.get().resolve(MARKER));
+        }
+        return condition(name);
+    }
+
     public void forget(String name) throws IOException {
         var entry = entry(name);
         if (entry.isPresent()) {

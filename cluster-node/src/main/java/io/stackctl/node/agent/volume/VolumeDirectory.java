@@ -3,6 +3,7 @@ package io.stackctl.node.agent.volume;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.io.ChildProcess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,15 @@ public record VolumeDirectory(Path path) {
         }
         throw new IOException("the daemon cannot access " + directory
                 + "; run it as root on the engine's host, or in a container with --privileged --pid host");
+    }
+
+    /** Whether it contains anything but directories, such as {@code lost+found} and empty mount points. */
+    public boolean hasFiles() throws IOException {
+        try (var files = Files.find(path.resolve("."), Integer.MAX_VALUE, (_, entry) -> !entry.isDirectory())) {
+            return files.findAny().isPresent();
+        } catch (UncheckedIOException failure) {
+            throw new IOException("cannot read " + path + ": " + failure.getMessage(), failure);
+        }
     }
 
     public boolean isEmpty() throws IOException {

@@ -6,6 +6,7 @@ import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.process.Processes;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.backup.restic.Restic;
+import io.stackctl.node.backup.restic.ResticFailure;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -37,6 +38,7 @@ public final class BackupCommands implements VolumeBackups {
     private final Processes processes;
     private final BackupCache cache = new BackupCache();
     private final Lock pauseLock = new ReentrantLock(true);
+    private final RestoreSpace restoreSpace = new RestoreSpace();
 
     public BackupCommands(ContainerRuntime runtime, UsedVolumes usedVolumes, Processes processes) {
         this.runtime = runtime;
@@ -104,12 +106,13 @@ public final class BackupCommands implements VolumeBackups {
     @Override
     public void restore(VolumeRestore command, CommandStream stream)
             throws IOException, RuntimeFailure, InterruptedException {
-        try (var scratch = Scratch.create(engine())) {
-            var restore = new StagedRestore(engine(), usedVolumes, scratch, command);
+        try (var scratch = Scratch.create(engine());
+                var restore = new StagedRestore(
+                        new VolumeTarget(engine(), usedVolumes, scratch, command), scratch, command)) {
             var staged =
                     BackupResult.newBuilder().setSnapshot(command.getSnapshot()).build();
             runAndSendResult(stream, () -> {
-                restore.stage();
+                restore.stage(new Restic(command.getRepository()), restoreSpace);
                 return staged;
             });
             runAndSendResult(stream, () -> {
@@ -125,6 +128,14 @@ public final class BackupCommands implements VolumeBackups {
                                 .orElse(""))
                         .build();
             });
+        } catch (ResticFailure failure) {
+            if (failure.isDamage() && command.getReportDamage()) {
+                send(
+                        stream,
+                        ExecOutput.newBuilder()
+                                .setBackup(BackupResult.newBuilder().setDamage(String.valueOf(failure.getMessage()))));
+            }
+            throw failure;
         }
     }
 

@@ -69,9 +69,7 @@ record Scratch(Path path) implements AutoCloseable {
      * threshold. That reserve is for the volumes that tasks are using.
      */
     void requireSpace(long bytes) throws IOException {
-        var disk = DiskUsage.of(path);
-        if (new DiskUsage(disk.bytes(), 2 * Math.max(0, disk.freeBytes() - bytes), disk.inodes(), 2 * disk.freeInodes())
-                .low()) {
+        if (!DiskUsage.of(path).keepsReserveAfter(bytes)) {
             throw new CopyFailure("not enough disk space or inodes in " + path.getParent() + " for a temporary copy"
                     + (bytes > 0 ? " of " + Math.ceilDiv(bytes, 1 << 20) + " MiB" : "") + "; free some space");
         }

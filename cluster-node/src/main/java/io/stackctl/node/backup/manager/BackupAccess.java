@@ -62,8 +62,13 @@ record BackupAccess(Principal caller, ClusterState state) {
     /** Reading a snapshot's data needs the right to {@code exec} in those of its services that still exist. */
     void requireSnapshotAccess(BackupSnapshot snapshot) throws StatusException {
         for (var service : state.services()) {
-            if (snapshot.services().contains(service.name())) {
+            if (!snapshot.services().contains(service.name())) {
+                continue;
+            }
+            if (state.specs().contains(service.spec())) {
                 requireExecAccess(state.spec(service));
+            } else {
+                requireAdmin("reading the data of a service whose spec is missing");
             }
         }
     }

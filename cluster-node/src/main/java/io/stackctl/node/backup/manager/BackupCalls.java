@@ -19,16 +19,13 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.NodesNamed;
 import io.stackctl.cluster.OwningStack;
-import io.stackctl.cluster.RequestId;
 import io.stackctl.node.backup.manager.Reservations.LockSet;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Principal;
-import io.stackctl.node.volume.manager.ChangeVolumes;
 import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.proto.BackupSelector;
-import io.stackctl.wire.proto.CancelRestoreRequest;
 import io.stackctl.wire.proto.CreateBackupRequest;
 import io.stackctl.wire.proto.PruneBackupsRequest;
 import io.stackctl.wire.proto.RestoreBackupRequest;
@@ -36,11 +33,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The commands that take, check, restore and delete backups, for one caller. */
+/** The commands that take, check and delete backups, for one caller. */
 record BackupCalls(Operation operation, Principal caller, Reservations reservations, BackupRunner runner) {
     private BackupAccess access() {
         return new BackupAccess(caller, operation.state());
@@ -216,85 +212,6 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 operation.reportCommitted(
                         "Verified " + contents + " of " + snapshot.time().truncatedTo(ChronoUnit.SECONDS));
             }
-        }
-    }
-
-    void restore(RestoreBackupRequest request) throws StatusException, InterruptedException {
-        var selector = request.getBackup();
-        var asStack = request.getAsStack().isEmpty()
-                ? Optional.<String>empty()
-                : Optional.of(Refusals.requireValidName(request.getAsStack()));
-        var options = new RestorePlanner.Options(
-                Refusals.requireValidName(selector.getTarget()),
-                asStack,
-                node(request.getNode()),
-                !selector.getId().isEmpty() || !selector.getNode().isEmpty());
-        var snapshots = SnapshotSelection.read(selector, access(), operation)
-                .requireUnambiguous()
-                .snapshots();
-        var state = operation.state();
-        RestorePlanner.Plan plan;
-        try {
-            plan = RestorePlanner.plan(state, snapshots, options);
-        } catch (RestoreRefusal refusal) {
-            throw Refusals.refused(String.valueOf(refusal.getMessage()));
-        }
-        for (var planned : plan.restores()) {
-            access().requireVolumeAccess(planned.volume());
-            access().requireSnapshotAccess(RestoreRunner.snapshot(planned, snapshots));
-        }
-        for (var warning : plan.warnings()) {
-            operation.warn(warning);
-        }
-        if (request.getDryRun()) {
-            for (var planned : plan.restores()) {
-                operation.reportStep("Would restore "
-                        + RestoreRunner.describe(state, planned, RestoreRunner.snapshot(planned, snapshots)));
-            }
-            return;
-        }
-        var restore = new RestoreRunner(runner.nodes(), reservations, operation, plan.restores());
-        try (var _ = reservations.reserve(LockSet.of(plan.restores()), operation)) {
-            restore.start(state, snapshots);
-        }
-        if (!request.getDetach()) {
-            restore.awaitServices();
-        }
-    }
-
-    private Optional<NodeId> node(String name) throws StatusException {
-        if (name.isEmpty()) {
-            return Optional.empty();
-        }
-        var matches = NodesNamed.of(operation.state().nodes().values().toList(), name);
-        return Optional.of(matches.only()
-                .orElseThrow(() -> Replies.notFound(matches.ambiguity().orElse("no such node: " + name)))
-                .id());
-    }
-
-    void cancel(CancelRestoreRequest request) throws StatusException, InterruptedException {
-        var target = Refusals.requireValidName(request.getTarget());
-        var users = VolumeUsers.of(operation.state());
-        var restores = PlannedRestore.all(operation.state()).stream()
-                .filter(planned -> planned.volume().equals(target)
-                        || users.of(planned.volume()).stream()
-                                .anyMatch(user -> List.of(user.spec().name(), BackupSource.stack(user.spec()))
-                                        .contains(target)))
-                .toList();
-        for (var planned : restores) {
-            access().requireVolumeAccess(planned.volume());
-        }
-        var change = new ChangeVolumes(
-                new RequestId(request.getRequestId()),
-                "cancel the restore of " + target,
-                (state, _) -> restores.stream().anyMatch(planned -> planned.isIn(state))
-                        ? new Outcome.Accepted(RestoreOperations.cancel(state, restores))
-                        : new Outcome.Refused(target + " has no unfinished restore; see `stackctl backup status`"));
-        try (var _ = reservations
-                .tryReserve(LockSet.forSwap(restores))
-                .orElseThrow(() ->
-                        Refusals.refused("the data is being swapped in, so the restore cannot be canceled now"))) {
-            var _ = change.apply(operation.loop());
         }
     }
 }

@@ -35,15 +35,22 @@ final class BackupScheduler implements Runnable {
     private final ControlLoop loop;
     private final Reservations reservations;
     private final BackupRunner runner;
+    private final CompletedRestores completed;
     private final RestoreRetries retries = new RestoreRetries();
     private long jobSearchNanos;
     private String lastBug = "";
 
-    BackupScheduler(Publisher publisher, ControlLoop loop, Reservations reservations, BackupRunner runner) {
+    BackupScheduler(
+            Publisher publisher,
+            ControlLoop loop,
+            Reservations reservations,
+            BackupRunner runner,
+            CompletedRestores completed) {
         this.publisher = publisher;
         this.loop = loop;
         this.reservations = reservations;
         this.runner = runner;
+        this.completed = completed;
     }
 
     @Override
@@ -75,7 +82,7 @@ final class BackupScheduler implements Runnable {
                 continue;
             }
             String repository = group.getFirst().restore().repository();
-            var restore = new RestoreRunner(runner.nodes(), reservations, operation, group);
+            var restore = new RestoreRunner(runner.nodes(), reservations, completed, operation, group);
             boolean started = tryStart(repository, LockSet.of(group), threads, restore::resume);
             if (started) {
                 retries.recordAttempt(group);

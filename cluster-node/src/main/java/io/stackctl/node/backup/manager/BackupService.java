@@ -45,6 +45,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
     private final BackupRunner runner;
     private final Thread scheduler;
     private final Reservations reservations = new Reservations();
+    private final CompletedRestores completed = new CompletedRestores();
     private final StreamingCalls streams = new StreamingCalls(
             BackupLimits.MAX_CALLS, "the cluster is already running " + BackupLimits.MAX_CALLS + " backup commands");
 
@@ -55,7 +56,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
         this.runner = new BackupRunner(nodes, new ClusterArchive(self, imageDirectory));
         this.scheduler = Thread.ofVirtual()
                 .name("backup-scheduler")
-                .unstarted(new BackupScheduler(publisher, loop, reservations, runner));
+                .unstarted(new BackupScheduler(publisher, loop, reservations, runner, completed));
     }
 
     public void start() {
@@ -82,7 +83,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
 
     @Override
     public void restoreBackup(RestoreBackupRequest request, StreamObserver<VolumeProgress> observer) {
-        withProgress(observer, calls -> calls.restore(request));
+        withProgress(observer, calls -> restores(calls.operation()).restore(request));
     }
 
     @Override
@@ -105,7 +106,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
     @Override
     public void cancelRestore(CancelRestoreRequest request, StreamObserver<VolumeChangedReply> observer) {
         Replies.respond(observer, () -> {
-            calls(Optional.empty()).cancel(request);
+            restores(Operation.begin(publisher, loop, Optional.empty())).cancel(request);
             return VolumeChangedReply.getDefaultInstance();
         });
     }
@@ -179,6 +180,10 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
 
     private BackupCalls calls(Optional<ClientProgress> client) {
         return new BackupCalls(Operation.begin(publisher, loop, client), Principal.current(), reservations, runner);
+    }
+
+    private RestoreCalls restores(Operation operation) {
+        return new RestoreCalls(operation, Principal.current(), reservations, runner.nodes(), completed);
     }
 
     private interface Call {

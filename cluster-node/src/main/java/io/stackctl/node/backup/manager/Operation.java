@@ -5,6 +5,7 @@ import io.grpc.StatusException;
 import io.stackctl.backup.BackupSchedule;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Replies;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -80,9 +82,14 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
 
     /** Commits the changes, and waits until {@link #state} has them. */
     void apply(String reason, Function<ClusterState, Outcome> change) throws StatusException, InterruptedException {
+        apply(new RequestId(UUID.randomUUID().toString()), reason, change);
+    }
+
+    void apply(RequestId id, String reason, Function<ClusterState, Outcome> change)
+            throws StatusException, InterruptedException {
         var detached = withoutClient();
         detached.check();
-        var revision = new ChangeVolumes(reason, (state, _) -> change.apply(state)).apply(loop);
+        var revision = new ChangeVolumes(id, reason, (state, _) -> change.apply(state)).apply(loop);
         detached.await(() -> state().revision().compareTo(revision) >= 0, "the cluster did not respond in time");
     }
 

@@ -3,15 +3,19 @@ package io.stackctl.node.backup.manager;
 import io.grpc.Context;
 import io.grpc.StatusException;
 import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.backup.PlannedRestore;
 import io.stackctl.backup.RecoveryPlan;
+import io.stackctl.backup.RestoreRefusal;
+import io.stackctl.backup.RestoreText;
+import io.stackctl.backup.SnapshotChoice;
 import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.BackupStatus.Kind;
-import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.api.BackupMessages;
+import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.store.BackupFile;
 import io.stackctl.node.store.DurableFiles;
 import io.stackctl.node.store.StoreException;
@@ -26,6 +30,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,6 +44,7 @@ public final class RepositoryRecovery implements AutoCloseable {
     private final RepositoryRestoreMessage options;
     private final Path images;
     private final Path staging;
+    private final List<String> sources = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
     /** {@code images}: the directory in which the manager will look for image layers. */
@@ -69,14 +75,7 @@ public final class RepositoryRecovery implements AutoCloseable {
         if (options.hasAt()) {
             selector.setAt(options.getAt());
         }
-        var states = repository.snapshots(
-                RepositoryRecovery::requireClientConnected,
-                BackupSnapshot.tag("subject", Subject.of(Kind.CLUSTER).key()));
-        var newest = new SnapshotSelection(
-                        selector.build(), SnapshotSelection.filter(selector.build(), states), List.of())
-                .requireUnambiguous()
-                .snapshots()
-                .getLast();
+        var newest = chooseState(selector.build(), repository.snapshots(RepositoryRecovery::requireClientConnected));
         DurableFiles.remove(staging);
         DurableFiles.createPrivateDirectory(staging);
         repository.use(RepositoryRecovery::requireClientConnected, restic -> restic.restore(newest.id(), staging));
@@ -92,16 +91,50 @@ public final class RepositoryRecovery implements AutoCloseable {
                 selector.setCluster(content.label().cluster().value()).build(),
                 new BackupAccess(Principal.DAEMON, state),
                 RepositoryRecovery::requireClientConnected);
+        var history = volumes.snapshots().stream()
+                .filter(snapshot -> snapshot.isInHistoryOf(state))
+                .toList();
         var plan = RecoveryPlan.of(
-                state,
-                id -> state.nodes().get(id).filter(this::keepsNode).isEmpty(),
-                volumes.snapshots(),
-                options.getNodes());
+                state, id -> state.nodes().get(id).filter(this::keepsNode).isEmpty(), history, options.getNodes());
         volumes.failures().forEach(failure -> warnings.add(failure + "; newer backups in it are not restored"));
         warnings.addAll(plan.warnings());
         ClusterArchive.incompleteImages(state, layers())
                 .forEach(name -> warnings.add("the backup lacks a layer of image " + name + "; push it again"));
-        return new BackupFile.Content(content.label(), state.with(plan.changes()));
+        var planned = state.with(plan.changes());
+        for (var restore : PlannedRestore.all(planned)) {
+            restore.snapshotIn(volumes.snapshots())
+                    .ifPresent(snapshot -> sources.add(
+                            restore.volume() + " from " + RestoreText.source(state, snapshot, Instant.now())));
+        }
+        return new BackupFile.Content(content.label(), planned);
+    }
+
+    private BackupSnapshot chooseState(BackupSelector selector, List<BackupSnapshot> all) throws StatusException {
+        var states = SnapshotSelection.filter(selector, all).stream()
+                .filter(snapshot -> snapshot.kind() == Kind.CLUSTER)
+                .toList();
+        if (states.isEmpty()) {
+            throw Replies.notFound("no matching backup was found");
+        }
+        try {
+            var chosen = SnapshotChoice.forRecovery(states, all);
+            var others = states.stream()
+                    .map(BackupSnapshot::origin)
+                    .filter(origin -> !origin.equals(chosen.origin()))
+                    .toList();
+            if (!others.isEmpty()) {
+                warnings.add("restoring " + chosen.origin() + "; the repository also has backups of " + others.getLast()
+                        + ", which ended earlier and can be selected with --cluster");
+            }
+            return chosen;
+        } catch (RestoreRefusal refusal) {
+            throw Refusals.refused(String.valueOf(refusal.getMessage()));
+        }
+    }
+
+    /** Describes the backup of each volume copy that will be restored. */
+    public List<String> sources() {
+        return List.copyOf(sources);
     }
 
     /**

@@ -60,8 +60,11 @@ final class Reservations {
          * cancellation would let a task start on a directory that is about to be swapped out.
          */
         static LockSet forSwap(List<PlannedRestore> restores) {
-            return new LockSet(
-                    restores.stream().map(planned -> "swap " + planned.volume()).toList(), List.of());
+            return forSwapOf(restores.stream().map(PlannedRestore::volume));
+        }
+
+        static LockSet forSwapOf(Stream<String> volumes) {
+            return new LockSet(volumes.map(volume -> "swap " + volume).toList(), List.of());
         }
 
         private boolean conflictsWith(LockSet other) {
@@ -86,8 +89,12 @@ final class Reservations {
         }
     }
 
+    synchronized boolean isFree(LockSet locks) {
+        return held.stream().noneMatch(other -> other.locks.conflictsWith(locks));
+    }
+
     synchronized Optional<Reservation> tryReserve(LockSet locks) {
-        if (held.stream().anyMatch(other -> other.locks.conflictsWith(locks))) {
+        if (!isFree(locks)) {
             return Optional.empty();
         }
         held.add(new Reservation(locks));

@@ -3,6 +3,9 @@ package io.stackctl.node.backup.manager;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.backup.RestoreRefusal;
+import io.stackctl.backup.SnapshotChoice;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.volume.manager.AbortCheck;
 import io.stackctl.node.volume.manager.Refusals;
@@ -13,8 +16,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The snapshots that match a selector and that the caller may see, oldest first.
@@ -22,7 +23,8 @@ import java.util.stream.Collectors;
  * @param snapshots the matching snapshots, not yet filtered by the selector's target
  * @param failures why repositories could not be read
  */
-record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots, List<String> failures) {
+record SnapshotSelection(
+        ClusterState state, BackupSelector selector, List<BackupSnapshot> snapshots, List<String> failures) {
     static SnapshotSelection read(BackupSelector selector, BackupAccess access, AbortCheck guard)
             throws StatusException, InterruptedException {
         var names = OpenRepository.names(access.state(), selector.getRepository());
@@ -40,6 +42,7 @@ record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots
             throw Refusals.refused(String.join("; ", failures));
         }
         return new SnapshotSelection(
+                access.state(),
                 selector,
                 filter(selector, found).stream().filter(access::canSee).toList(),
                 failures);
@@ -62,7 +65,7 @@ record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots
                                     || (selector.getId().length()
                                                     >= snapshot.shortId().length()
                                             && snapshot.id().startsWith(selector.getId())))
-                            && snapshot.clusterId().startsWith(selector.getCluster())
+                            && snapshot.origin().startsWith(selector.getCluster())
                             && List.of("", snapshot.hostname(), snapshot.nodeId())
                                     .contains(selector.getNode()))
                     .sorted(BackupSnapshot.OLDEST_FIRST)
@@ -73,42 +76,29 @@ record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots
     }
 
     List<BackupSnapshot> ofTarget() {
-        return snapshots.stream()
-                .filter(snapshot -> selector.getTarget().isEmpty() || snapshot.matches(selector.getTarget()))
-                .toList();
+        return SnapshotChoice.ofTarget(state, snapshots, selector.getTarget());
     }
 
-    /**
-     * Fails unless all repositories were read and the target's backups come from one cluster. Otherwise the newest
-     * backup could be a new cluster's backup of an empty volume with the same name.
-     */
+    /** Keeps the backups of one cluster. Fails if a repository was not read, or if it is unclear which cluster is meant. */
     SnapshotSelection requireUnambiguous() throws StatusException {
         if (!failures.isEmpty()) {
             throw Refusals.refused(failures.getFirst()
                     + "; it may have a newer backup. To use another repository, name it with --repository");
         }
-        var newest = new TreeMap<String, Instant>();
-        ofTarget()
-                .forEach(snapshot ->
-                        newest.put(snapshot.clusterId(), snapshot.time().truncatedTo(ChronoUnit.SECONDS)));
-        if (newest.isEmpty()) {
+        var candidates = ofTarget();
+        if (candidates.isEmpty()) {
             throw Replies.notFound("no matching backup"
                     + (selector.getTarget().isEmpty()
                             ? " was found"
                             : " of " + selector.getTarget() + "; see `stackctl backup ls`"));
         }
-        if (newest.size() > 1) {
-            throw Refusals.refused("the backups are from several clusters; select one with --cluster: "
-                    + newest.entrySet().stream()
-                            .limit(10)
-                            .map(entry -> entry.getKey() + " (until " + entry.getValue() + ")")
-                            .collect(Collectors.joining(", ")));
+        boolean explicit = !selector.getId().isEmpty() || selector.getCluster().contains("/");
+        try {
+            var chosen = SnapshotChoice.forCluster(state, candidates, explicit);
+            return new SnapshotSelection(
+                    state, selector, snapshots.stream().filter(chosen).toList(), failures);
+        } catch (RestoreRefusal refusal) {
+            throw Refusals.refused(String.valueOf(refusal.getMessage()));
         }
-        return new SnapshotSelection(
-                selector,
-                snapshots.stream()
-                        .filter(snapshot -> newest.containsKey(snapshot.clusterId()))
-                        .toList(),
-                failures);
     }
 }

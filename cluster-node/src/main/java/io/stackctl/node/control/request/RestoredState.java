@@ -74,7 +74,7 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
      * Gives this host a new node ID, so that the cluster does not assume that it has the old manager's volumes, and
      * removes the workers that {@code keep} rejects.
      */
-    public RestoredState onNewHost(NodeId id, Predicate<Node> keep, Instant now) {
+    public RestoredState onNewHost(Node former, NodeId id, Predicate<Node> keep, Instant now) {
         var renamed = new Node(
                 id,
                 self.incarnation(),
@@ -87,7 +87,7 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
                 now);
         var after = state.with(ForceNewCluster.removalChanges(state, List.of(self), now));
         var removed = new ArrayList<>(removedNodes);
-        removed.add(self);
+        removed.add(former);
         for (var worker : after.nodes().values().filter(keep.negate()).toList()) {
             removed.add(worker);
             after = after.with(List.of(
@@ -97,6 +97,10 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
                                     worker.id(), now.plus(DisasterRecoveryLimits.MANAGER_BLOCK_DURATION), now))));
         }
         return new RestoredState(after.with(new Change.PutNode(renamed)), renamed, removed);
+    }
+
+    public RestoredState with(List<Change> changes) {
+        return new RestoredState(state.with(changes), self, removedNodes);
     }
 
     private static List<Node> managers(ClusterState state) {

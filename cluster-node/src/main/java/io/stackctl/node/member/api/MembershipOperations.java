@@ -169,7 +169,7 @@ public final class MembershipOperations {
         return current.exclusively(() -> {
             requireNoCluster();
             departures.finishCleanup();
-            var restored = new ClusterRestore(config).run(backup, options);
+            var restored = new ClusterRestore(config, engines).run(backup, options);
             keys.reload();
             LOG.info(
                     "restored cluster {} as of revision {}",

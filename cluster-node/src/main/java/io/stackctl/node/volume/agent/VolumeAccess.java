@@ -7,6 +7,7 @@ import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.ArchiveReader;
+import io.stackctl.node.volume.files.ArchiveWriter;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.TreeDigest;
 import io.stackctl.spec.AnonymousVolumes;
@@ -130,16 +131,18 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                 Pairs.fromMessages(command.getLabelsList()),
                 Pairs.fromMessages(command.getOptionsList())));
         requireWritable(command, directory);
-        try (var staged = new StagedCopy(directory)) {
+        try (var staged = StagedCopy.beside(directory);
+                var archive = new ArchiveWriter(staged, directory)) {
             var checksum = new ArchiveChecksum();
-            receiveArchive(command, data -> staged.write(checksum.add(data)));
-            var data = staged.finish();
-            send(ExecOutput.newBuilder().setDigest(checksum.digest(command.getTree() ? TreeDigest.of(data) : "")));
+            receiveArchive(command, data -> archive.write(checksum.add(data)));
+            archive.finish();
+            var tree = staged.seal();
+            send(ExecOutput.newBuilder().setDigest(checksum.digest(command.getTree() ? tree.summary() : "")));
             if (!receive().getActivate()) {
                 throw new LinkBroken("the manager did not confirm the copy");
             }
             requireWritable(command, directory);
-            staged.activate();
+            staged.activate(directory);
         }
         used.recordAsOriginal(command.getName());
     }

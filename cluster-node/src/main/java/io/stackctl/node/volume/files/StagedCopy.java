@@ -3,93 +3,116 @@ package io.stackctl.node.volume.files;
 import io.stackctl.node.agent.volume.FileSystemCalls;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.io.ChildProcess;
+import io.stackctl.node.io.DiskUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * New data for a volume, extracted beside its directory and swapped in with one rename. The volume therefore has either
- * all of its old data or all of the new. A volume can have only one staged copy at a time.
+ * The new data of a move, an import or a restore. It is written to a private directory, verified, and swapped in with
+ * one rename, so the target has either all of its old data or all of the new.
  */
 public final class StagedCopy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StagedCopy.class);
 
-    private final VolumeDirectory volume;
     private final Path staging;
     private final Path data;
-    private final ChildProcess tar;
-    private boolean tarExited;
 
-    public StagedCopy(VolumeDirectory volume) throws IOException {
-        if (Files.isSymbolicLink(volume.path())) {
-            throw new IOException(volume.path() + " is a symbolic link, so its data cannot be replaced atomically");
-        }
-        this.volume = volume;
-        this.staging = volume.path().resolveSibling("stackctl-staging");
-        this.data = staging.resolve("data");
+    /** Creates the directory {@code staging}. The caller writes the new data to its entry {@code name}. */
+    public StagedCopy(Path staging, String name) throws IOException {
+        this.staging = staging;
+        this.data = staging.resolve(name);
         // A daemon that was killed leaves its staging directory behind.
         FileSystemCalls.delete(staging);
         Files.createDirectory(
                 staging, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        Files.createDirectory(data);
-        // Copy the volume's owner and mode, which apply if the archive has no entry for its root directory.
-        for (var attribute : List.of("unix:uid", "unix:gid", "unix:mode")) {
-            Files.setAttribute(data, attribute, Files.getAttribute(volume.path(), attribute));
-        }
-        this.tar = Tar.extract(data);
     }
 
-    /** Extracts the next part of the archive. */
-    public void write(byte[] part) throws IOException, InterruptedException {
-        if (tarExited) {
-            return;
-        }
-        try {
-            tar.input().write(part);
-        } catch (IOException _) {
-            // Tar has failed, or has reached the end marker and does not read the padding.
-            tarExited = true;
-            Tar.checkExtraction(tar.await());
-        }
-        // Fail at the first error message: on a full disk, tar would read the rest of the archive before it exits.
-        if (tar.diagnosticOutput().contains(": Cannot ")) {
-            Tar.checkExtraction(new ChildProcess.Result(2, tar.diagnosticOutput()));
-        }
+    /** Stages beside the volume's directory. A volume can have only one such copy at a time. */
+    public static StagedCopy beside(VolumeDirectory volume) throws IOException {
+        requireSwappable(volume);
+        return new StagedCopy(volume.path().resolveSibling("stackctl-staging"), "data");
     }
 
-    /** Completes the extraction and syncs it to disk. Returns the directory that holds the new data. */
-    public Path finish() throws IOException, InterruptedException {
-        try {
-            tar.input().close();
-        } catch (IOException _) {
-            // Tar's result, which is checked below, reports the cause.
-        }
-        Tar.checkExtraction(tar.await());
-        FileSystemCalls.syncFileSystem(staging);
+    public Path directory() {
+        return staging;
+    }
+
+    public Path data() {
         return data;
     }
 
-    /** Replaces the volume's data with the staged data. No container may have the volume mounted. */
-    public void activate() throws IOException {
-        if (volume.isEmpty()) {
-            // A plain rename can replace an empty directory, and unlike an atomic exchange it works on every file
-            // system.
-            Files.move(data, volume.path(), StandardCopyOption.ATOMIC_MOVE);
+    /** Fails unless that many bytes can be written without using the reserve of the running services. */
+    public void requireSpace(long bytes) throws IOException {
+        if (!DiskUsage.of(staging).keepsReserveAfter(bytes)) {
+            throw new IOException("No space left on device for the new data in " + staging.getParent()
+                    + ", apart from a reserve for the running services; free some space or inodes");
+        }
+    }
+
+    /** Syncs the data to disk. Returns its digest, which the caller compares with the source's. */
+    public TreeDigest seal() throws IOException {
+        FileSystemCalls.syncFileSystem(staging);
+        return TreeDigest.read(data);
+    }
+
+    /** Replaces the target's data, and deletes it on {@link #close}. No container may have the target mounted. */
+    public void activate(VolumeDirectory target) throws IOException {
+        requireSwappable(target);
+        if (Files.notExists(target.path()) || target.isEmpty()) {
+            // Unlike an atomic exchange, a plain rename works on every file system.
+            Files.move(data, target.path(), StandardCopyOption.ATOMIC_MOVE);
         } else {
-            FileSystemCalls.exchange(data, volume.path());
+            FileSystemCalls.exchange(data, target.path());
         }
         FileSystemCalls.syncFileSystem(staging);
     }
 
-    /** Deletes the staging directory, which holds the new data or, after {@link #activate}, the old data. */
+    /**
+     * Replaces the target's data, and keeps it in {@code kept}, which must be empty or absent. The old data never
+     * passes through the staging directory, so no cleanup after a crash can delete it.
+     */
+    public void activateKeeping(VolumeDirectory target, VolumeDirectory kept) throws IOException {
+        requireSwappable(target);
+        activate(kept);
+        try {
+            FileSystemCalls.exchange(kept.path(), target.path());
+        } catch (IOException failure) {
+            Files.move(kept.path(), data, StandardCopyOption.ATOMIC_MOVE);
+            throw failure;
+        }
+        FileSystemCalls.syncFileSystem(staging);
+    }
+
+    /** Fills a target that cannot be swapped. This is not atomic, so the target must have no files to lose. */
+    public void copyInto(VolumeDirectory target) throws IOException {
+        try (var cp = ChildProcess.start(List.of("cp", "--archive", "--", data + "/.", target.path() + "/"))) {
+            var result = cp.join();
+            if (result.code() != 0) {
+                throw new IOException("cannot copy the data to " + target.path() + ": " + result.summary());
+            }
+        }
+        FileSystemCalls.syncFileSystem(target.path());
+        for (Path mount : SwapObstacles.mountsIn(target.path())) {
+            FileSystemCalls.syncFileSystem(mount);
+        }
+    }
+
+    private static void requireSwappable(VolumeDirectory target) throws IOException {
+        Optional<String> obstacle = SwapObstacles.of(target.path());
+        if (obstacle.isPresent()) {
+            throw new IOException(target.path() + " " + obstacle.get() + ", so its data cannot be replaced atomically");
+        }
+    }
+
     @Override
     public void close() {
-        tar.close();
         try {
             FileSystemCalls.delete(staging);
         } catch (IOException failure) {

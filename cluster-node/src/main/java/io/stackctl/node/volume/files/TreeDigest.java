@@ -42,8 +42,11 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
     }
 
     public static String of(Path directory) throws IOException {
-        var digest = read(directory);
-        return digest.entries + " entries, digest " + digest.value();
+        return read(directory).summary();
+    }
+
+    public String summary() {
+        return entries + " entries, digest " + value();
     }
 
     /** Returns the digest in hexadecimal. Backups store this value, so its calculation must not change. */

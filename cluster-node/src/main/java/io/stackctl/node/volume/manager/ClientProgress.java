@@ -3,6 +3,7 @@ package io.stackctl.node.volume.manager;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.node.control.rpc.Outbox;
+import io.stackctl.wire.proto.RestorePlanMessage;
 import io.stackctl.wire.proto.VolumeBytesCopied;
 import io.stackctl.wire.proto.VolumeProgress;
 import java.time.Duration;
@@ -35,6 +36,10 @@ public final class ClientProgress implements AbortCheck {
 
     public void warn(String text) throws StatusException, InterruptedException {
         send(VolumeProgress.newBuilder().setWarning(text));
+    }
+
+    public void reportPlan(RestorePlanMessage plan) throws StatusException, InterruptedException {
+        send(VolumeProgress.newBuilder().setRestorePlan(plan));
     }
 
     public void reportCommitted(String text) throws StatusException, InterruptedException {

@@ -181,4 +181,9 @@ public final class VolumeListing {
                                 .build()))
                 .findFirst();
     }
+
+    /** The path on its node, if the name stands for a bind-mounted directory. */
+    public static Optional<String> hostDirectory(VolumeUsers users, String name) {
+        return hostDirectoryEntry(users, name).map(EngineVolumeMessage::getMountpoint);
+    }
 }

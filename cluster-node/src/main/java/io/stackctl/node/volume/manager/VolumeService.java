@@ -3,6 +3,8 @@ package io.stackctl.node.volume.manager;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.stackctl.backup.VolumeCopy;
+import io.stackctl.backup.VolumeLines;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.ControlLoop;
@@ -83,7 +85,13 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
             }
             var id = new RequestId(request.getRequestId());
             boolean untracked = mayHaveUntrackedCopies(name, node);
-            var _ = new ChangeVolumes(id, reason, (state, _) -> VolumeOperations.remove(state, name, node, untracked))
+            var _ = new ChangeVolumes(
+                            id,
+                            reason,
+                            (state, _) -> VolumeLines.end(
+                                    state,
+                                    new VolumeCopy(name, node),
+                                    VolumeOperations.remove(state, name, node, untracked)))
                     .apply(loop);
             return VolumeChangedReply.getDefaultInstance();
         });
@@ -118,7 +126,8 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
             var _ = new ChangeVolumes(
                             new RequestId(request.getRequestId()),
                             "forget volume " + name,
-                            (state, _) -> VolumeOperations.forget(state, name, node))
+                            (state, _) -> VolumeLines.end(
+                                    state, new VolumeCopy(name, node), VolumeOperations.forget(state, name, node)))
                     .apply(loop);
             if (nodes.isConnected(node)
                     || VolumeOperations.nodesWaitingFor(publisher.state(), name).contains(node)) {

@@ -34,11 +34,13 @@ class StagedCopyTest {
     void theOldDataStaysUntilTheNewIsActivated() throws Exception {
         shell(
                 "cd source; mkdir -m 750 a; echo new > a/new; ln -s /nowhere link; echo x > \"$(printf 'not\\377utf8')\"");
-        try (var staged = new StagedCopy(volume)) {
-            staged.write(archive());
-            assertThat(TreeDigest.of(staged.finish())).isEqualTo(TreeDigest.of(root.resolve("source")));
+        try (var staged = StagedCopy.beside(volume);
+                var writer = new ArchiveWriter(staged, volume)) {
+            writer.write(archive());
+            writer.finish();
+            assertThat(staged.seal().summary()).isEqualTo(TreeDigest.of(root.resolve("source")));
             assertThat(volume.path().toFile().list()).containsExactly("old");
-            staged.activate();
+            staged.activate(volume);
         }
         assertThat(volume.path().resolve("a/new")).hasContent("new");
         assertThat(volume.path().resolve("old")).doesNotExist();
@@ -122,10 +124,11 @@ class StagedCopyTest {
     }
 
     private void extract(byte[] archive) throws Exception {
-        try (var staged = new StagedCopy(volume)) {
-            staged.write(archive);
-            var _ = staged.finish();
-            staged.activate();
+        try (var staged = StagedCopy.beside(volume);
+                var writer = new ArchiveWriter(staged, volume)) {
+            writer.write(archive);
+            writer.finish();
+            staged.activate(volume);
         }
     }
 

@@ -121,7 +121,8 @@ public final class SshConnection implements AutoCloseable {
             if (!process.isAlive() && process.exitValue() == NOT_FOUND) {
                 throw new ClusterException(
                         Reason.UNREACHABLE,
-                        "ssh connected, but stackctl was not found on the remote host: non-interactive ssh commands "
+                        "ssh connected, but stackctl was not found on the remote host. Install its package there. "
+                                + "If it is installed: non-interactive ssh commands "
                                 + "read no shell profile and have a minimal PATH. Link stackctl into that PATH, for example: ln "
                                 + "-s /path/to/stackctl /usr/local/bin/stackctl");
             }

@@ -53,7 +53,9 @@ final class BackupRows {
             "Repository",
             "REPOSITORY",
             "Cluster",
-            "CLUSTER");
+            "CLUSTER",
+            "Origin",
+            "ORIGIN");
 
     static final Layout STATUSES = Layout.of(
             "{{.Name}}\t{{.Kind}}\t{{.CopyName}}\t{{.Repository}}\t{{.Schedule}}\t{{.LastGood}}\t{{.Next}}\t{{.Error}}",
@@ -123,6 +125,7 @@ final class BackupRows {
                 .put("Size", ByteSizes.rounded(snapshot.size(), 1))
                 .put("Repository", snapshot.repository())
                 .put("Cluster", TerminalText.singleLine(snapshot.clusterId()))
+                .put("Origin", TerminalText.singleLine(snapshot.origin()))
                 .row();
     }
 

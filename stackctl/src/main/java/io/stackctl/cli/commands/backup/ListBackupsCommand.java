@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.backup;
 
+import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.ListOptions;
@@ -42,6 +43,11 @@ public final class ListBackupsCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var seen = new HashSet<String>();
             var snapshots = client.backups().list(selector, warning -> context.printNotice("warning: " + warning));
+            if (!list.namesOnly()
+                    && snapshots.stream().map(BackupSnapshot::origin).distinct().count() > 1) {
+                context.printNotice(
+                        "These backups are from several clusters, or copies of one. Show which with: stackctl backup ls --format 'table {{.ID}}\\t{{.Time}}\\t{{.Name}}\\t{{.Origin}}'");
+            }
             context.print(listing.print(snapshots.stream()
                     .filter(snapshot -> !list.namesOnly() || seen.add(snapshot.backupId()))
                     .map(BackupRows::of)

@@ -1,7 +1,7 @@
 package io.stackctl.cli.commands.backup;
 
 import io.stackctl.cli.client.BackupClient;
-import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.RestoreCall;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -53,6 +53,11 @@ public final class RestoreBackupCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Only show what would be restored")
     private boolean dryRun;
 
+    @Option(
+            names = "--skip-space-check",
+            description = "Download even if the data seems too large for the disk, as sparse or compressed files can")
+    private boolean skipSpaceCheck;
+
     @Option(names = "--cancel", description = "Cancel the unfinished restores instead")
     private boolean cancel;
 
@@ -84,7 +89,7 @@ public final class RestoreBackupCommand implements Callable<Integer> {
     }
 
     private void cancel() throws Exception {
-        if (selection.isSpecified() || node.isPresent() || asStack.isPresent() || dryRun || detach) {
+        if (selection.isSpecified() || node.isPresent() || asStack.isPresent() || dryRun || detach || skipSpaceCheck) {
             throw CommandException.error("--cancel cannot be used with the options of a restore");
         }
         try (var client = context.connect()) {
@@ -110,25 +115,25 @@ public final class RestoreBackupCommand implements Callable<Integer> {
             if (onNode.equals(Optional.of("self"))) {
                 onNode = Optional.of(client.nodes().self());
             }
-            var request = new BackupClient.Restore(selector, onNode, stack, detach);
+            var restore =
+                    client.backups().restore(new BackupClient.Restore(selector, onNode, stack, detach, skipSpaceCheck));
             if (dryRun) {
-                client.backups().restore(request, true, new TransferSteps(context::printLine, context::printNotice));
+                restore.preview(new TransferSteps(context::printLine, context::printNotice));
                 return;
             }
             if (needsConfirmation()) {
-                client.backups().restore(request, true, new TransferSteps(context::printNotice, context::printNotice));
+                restore.preview(new TransferSteps(context::printNotice, context::printNotice));
                 Confirmation.require(context, "This stops the tasks that mount these volumes, and replaces the data.");
             }
-            restoreWithProgress(client, request);
+            restoreWithProgress(restore);
         }
     }
 
-    private void restoreWithProgress(ClusterClient client, BackupClient.Restore request)
-            throws ClusterException, InterruptedException {
+    private void restoreWithProgress(RestoreCall restore) throws ClusterException, InterruptedException {
         var hint = "A restore that has begun continues in the cluster. Check it with: stackctl backup status";
         try (var _ = new Interruption(() -> context.printNotice("\ninterrupted. " + hint));
                 var progress = new TransferProgress(context, quiet, 0)) {
-            client.backups().restore(request, false, progress);
+            restore.run(progress);
         } catch (ClusterException failure) {
             throw failure.reason() == ClusterException.Reason.TRY_AGAIN
                     ? new ClusterException(failure.reason(), failure.getMessage() + "\n" + hint, failure.details())

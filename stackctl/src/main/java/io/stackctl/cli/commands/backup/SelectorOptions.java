@@ -35,7 +35,8 @@ public final class SelectorOptions {
     @Option(
             names = "--cluster",
             paramLabel = "ID",
-            description = "Select the backups of the cluster whose ID starts with this")
+            description =
+                    "Select the backups of the cluster whose ID starts with this; ID/LINE selects one copy of a restored cluster")
     private Optional<String> cluster = Optional.empty();
 
     @Option(names = "--from", paramLabel = "NODE", description = "Select the backups that were taken on this node")

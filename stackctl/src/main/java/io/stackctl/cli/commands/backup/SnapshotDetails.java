@@ -24,6 +24,7 @@ record SnapshotDetails(BackupOverview overview) {
                 .put("Kind", Value.of(snapshot.kind().text()))
                 .put("Paths", Value.of(paths(snapshot)))
                 .put("Cluster", Value.of(snapshot.clusterId()))
+                .put("Origin", Value.of(snapshot.origin()))
                 .put("Node", Value.of(snapshot.hostname()))
                 .put("NodeID", Value.of(snapshot.nodeId()))
                 .put("Stacks", Value.of(snapshot.stacks()))

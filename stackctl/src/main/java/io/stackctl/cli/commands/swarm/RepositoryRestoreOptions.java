@@ -26,7 +26,8 @@ final class RepositoryRestoreOptions {
     @Option(
             names = "--cluster",
             paramLabel = "ID",
-            description = "Start of the ID of the cluster to restore, if the repository has several")
+            description =
+                    "Start of the ID of the cluster to restore, if the repository has several; ID/LINE selects one copy of a cluster")
     private String cluster = "";
 
     @Option(
@@ -74,11 +75,9 @@ final class RepositoryRestoreOptions {
                         || at.isPresent()
                         || nodes.isPresent()
                         || keepWorkers
-                        || readOnly
-                        || detach
-                        || timeout.isPresent())) {
+                        || readOnly)) {
             throw CommandException.error(
-                    "--credentials-file, --cacert, --cluster, --at, --nodes, --keep-workers, --read-only, --detach and --timeout need --repository");
+                    "--credentials-file, --cacert, --cluster, --at, --nodes, --keep-workers and --read-only need --repository");
         }
         if (nodes.orElse(1) < 1) {
             throw CommandException.error("--nodes must be 1 or more");

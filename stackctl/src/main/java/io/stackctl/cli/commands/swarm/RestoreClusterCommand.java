@@ -35,7 +35,9 @@ import picocli.CommandLine.Parameters;
                     + "already know.",
             "All other nodes, including the former managers, must leave (stackctl swarm leave --force) "
                     + "and join again.",
-            "With --repository, all former nodes are removed unless --keep-workers is given, and the command waits until the volumes are restored and the services run. Exit codes: 4 a service cannot start; 5 timed out."
+            "With --repository, all former nodes are removed unless --keep-workers is given, and the command waits until the volumes are restored and the services run.",
+            "With a FILE, it waits only if the cluster had one node or --timeout is given.",
+            "Exit codes: 4 data is missing or a service cannot start; 5 timed out."
         })
 public final class RestoreClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -86,12 +88,31 @@ public final class RestoreClusterCommand implements Callable<Integer> {
             var secret = passphrase.read(context, false);
             try (var connection = daemon.connectOrStart(context)) {
                 var request = new DisasterRecoveryClient.Restore(secret, advertise, listen, node);
-                printResult(connection.client().disasterRecovery().restore(request, backup));
+                var restored = connection.client().disasterRecovery().restore(request, backup);
+                printResult(restored);
+                context.terminal().flush();
+                return afterFileRestore(connection.client(), restored).number();
             }
         } catch (IOException failure) {
             throw unreadable(failure);
         }
-        return ExitCode.SUCCESS.number();
+    }
+
+    private ExitCode afterFileRestore(ClusterClient client, DisasterRecoveryClient.RestoreResult restored)
+            throws ClusterException, InterruptedException {
+        if (!restored.missingVolumes().isEmpty()) {
+            context.printNotice("The cluster state is restored, but this host lacks the data of "
+                    + String.join(", ", restored.missingVolumes()) + ". The tasks that need it wait.");
+            return repository.detach ? ExitCode.SUCCESS : ExitCode.FAILED;
+        }
+        // A script joins the other nodes after this command, so waiting for them could never succeed.
+        boolean needsOtherNodes = restored.metadata().nodes() > 1 && repository.timeout.isEmpty();
+        if (repository.detach || needsOtherNodes) {
+            context.printNotice(
+                    "Only the cluster state is restored. When all nodes are back, check the volumes and services with: stackctl doctor");
+            return ExitCode.SUCCESS;
+        }
+        return new RestoreWait(context, client, restored, repository.timeout).run();
     }
 
     private ExitCode fromRepository() throws Exception {
@@ -107,9 +128,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
                 context.printNotice(RestoreWait.FOLLOW_HINT);
                 return ExitCode.SUCCESS;
             }
-            return new RestoreWait(
-                            context, connection.client(), restored.metadata().takenAt(), repository.timeout)
-                    .run();
+            return new RestoreWait(context, connection.client(), restored, repository.timeout).run();
         }
     }
 
@@ -159,6 +178,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
             // After a test restore, these nodes still run the original cluster, so they must not be told to leave it.
             context.printNotice("Not part of the restored cluster: " + String.join(", ", restored.removedManagers()));
         }
+        restored.sources().forEach(source -> context.printNotice("Restoring " + source));
         restored.warnings().forEach(warning -> context.printNotice("warning: " + warning));
         JoinTokenCommand.printJoin(context, Node.Role.WORKER, restored.workerToken());
         if (!restored.unlockKey().isEmpty()) {

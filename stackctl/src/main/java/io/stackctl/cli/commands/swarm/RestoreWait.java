@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.swarm;
 
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.DisasterRecoveryClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.client.state.ServiceState;
@@ -22,12 +23,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * After a cluster is restored from a backup repository, waits until its volumes are restored and its services are
- * running.
- */
+/** After a cluster is restored, waits until its volumes are restored and its services are running. */
 final class RestoreWait {
     static final String FOLLOW_HINT =
             "The restore continues in the cluster. Follow it with: stackctl backup status, and stackctl service ls";
@@ -43,15 +42,21 @@ final class RestoreWait {
     private final CommandContext context;
     private final ClusterClient client;
     private final Instant takenAt;
+    private final List<String> missingVolumes;
     private final Optional<Duration> timeout;
     private final Countdown staleStatusCountdown = new Countdown(Optional.of(STALE_STATUS_PERIOD));
     private Countdown countdown;
     private Set<String> printed = Set.of();
 
-    RestoreWait(CommandContext context, ClusterClient client, Instant takenAt, Optional<Duration> timeout) {
+    RestoreWait(
+            CommandContext context,
+            ClusterClient client,
+            DisasterRecoveryClient.RestoreResult restored,
+            Optional<Duration> timeout) {
         this.context = context;
         this.client = client;
-        this.takenAt = takenAt;
+        this.takenAt = restored.metadata().takenAt();
+        this.missingVolumes = restored.missingVolumes();
         this.timeout = timeout;
         this.countdown =
                 new Countdown(Optional.of(timeout.orElse(Limits.WAIT_TIMEOUT)).filter(Duration::isPositive));
@@ -89,25 +94,47 @@ final class RestoreWait {
         if (timeout.isEmpty() && !restores.stream().allMatch(BackupOverview.Restore::stalled)) {
             countdown = new Countdown(Optional.of(Limits.WAIT_TIMEOUT));
         }
-        printChanges(restores.stream().map(BackupOverview.Restore::text).toList());
+        printChanges(summarize(restores));
         return Optional.empty();
+    }
+
+    /** One line for each cause of a wait, and one for all restores in progress. */
+    private static List<String> summarize(List<BackupOverview.Restore> restores) {
+        var byCause = new TreeMap<String, List<BackupOverview.Restore>>();
+        restores.stream()
+                .filter(BackupOverview.Restore::stalled)
+                .forEach(restore -> byCause.computeIfAbsent(restore.error(), _ -> new ArrayList<>())
+                        .add(restore));
+        var lines = new ArrayList<String>();
+        for (var group : byCause.values()) {
+            lines.add(group.getFirst().text() + (group.size() > 1 ? " (and " + (group.size() - 1) + " more)" : ""));
+        }
+        long running = restores.stream().filter(restore -> !restore.stalled()).count();
+        if (running > 0) {
+            lines.add("volume copies left to restore: " + running);
+        }
+        return lines;
     }
 
     private Optional<ExitCode> pollServices(List<BackupOverview.Restore> withoutBackup)
             throws ClusterException, InterruptedException {
         var lostVolumes =
                 withoutBackup.stream().map(BackupOverview.Restore::volume).collect(Collectors.toSet());
-        var lines = new ArrayList<>(
-                withoutBackup.stream().map(BackupOverview.Restore::text).toList());
+        var lines = new ArrayList<>(summarize(withoutBackup));
         var response = client.tasks(Optional.empty(), List.of());
         var now = context.clock().instant();
         var failed = new ArrayList<String>();
         boolean waiting = false;
         for (var service : response.services()) {
             var verdict = Verdict.ofTasks(service, response.nodes(), now);
-            if (service.service().stopped()
-                    || service.spec().mode().job()
-                    || (verdict instanceof Verdict.Converged && hasFreshStatus(service, response.nodes()))) {
+            if (service.service().stopped() || service.spec().mode().job()) {
+                // No task of such a service shows that its data is missing.
+                if (VolumeMount.of(service.spec()).stream().anyMatch(mount -> missingVolumes.contains(mount.name()))) {
+                    failed.add(service.name());
+                }
+                continue;
+            }
+            if (verdict instanceof Verdict.Converged && hasFreshStatus(service, response.nodes())) {
                 continue;
             }
             var reason = ServiceHealth.of(service, response.nodes(), now).reason();

@@ -189,6 +189,54 @@ class BackupCommandsTest {
     }
 
     @Test
+    void aRestoreThatDoesNotFitIsRefusedBeforeTheDownload() throws Exception {
+        shell(
+                "docker volume create big; docker volume create tiny; yes | head -c 20M >big/_data/f; echo row >tiny/_data/f");
+        var snapshot = backup(LIMIT, false, "big", "tiny");
+        shell("docker volume rm big tiny; mount -t tmpfs -o size=16m small $PWD");
+        try {
+            assertThatThrownBy(() -> restore(snapshot, "big", "big", true))
+                    .hasMessageContaining("to restore big: it needs 20");
+            restore(snapshot, "tiny", "tiny", true);
+            assertThat(data("tiny/_data/f")).hasContent("row");
+            shell("docker volume rm tiny");
+        } finally {
+            shell("umount -l $PWD");
+        }
+    }
+
+    @Test
+    void aTargetThatCannotBeSwappedIsFilledOnlyOnceItHasNoFiles() throws Exception {
+        shell(
+                "for v in saved mounted nested linked; do docker volume create $v; done; mkdir 'saved/_data/a b'; echo saved >'saved/_data/a b/f'");
+        var snapshot = backup(LIMIT, false, "saved");
+        shell(
+                "mv linked/_data linked/real; ln -s real linked/_data; mount -t tmpfs own mounted/_data; mkdir 'nested/_data/a b'; mount -t tmpfs own 'nested/_data/a b'");
+        try {
+            for (var target : Map.of(
+                            "mounted",
+                            "is a mount point",
+                            "nested",
+                            "contains the mount point",
+                            "linked",
+                            "is a symbolic link")
+                    .entrySet()) {
+                var name = target.getKey();
+                var file = Files.writeString(
+                        Files.createDirectories(data(name + "/_data/a b")).resolve("f"), "current");
+                assertThatThrownBy(() -> restore(snapshot, "saved", name, true))
+                        .hasMessageContainingAll(target.getValue(), "move all files out");
+                assertThat(file).hasContent("current");
+                Files.delete(file);
+                restore(snapshot, "saved", name, true);
+                assertThat(file).hasContent("saved");
+            }
+        } finally {
+            shell("umount mounted/_data 'nested/_data/a b'; rm linked/_data; mv linked/real linked/_data");
+        }
+    }
+
+    @Test
     void aRestoredProjectDirectoryKeepsWhatTheApplicationWrote() throws Exception {
         shell("docker volume create bound");
         syncProject("bound");

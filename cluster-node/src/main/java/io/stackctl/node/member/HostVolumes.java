@@ -1,0 +1,112 @@
+package io.stackctl.node.member;
+
+import io.stackctl.backup.AbsentVolumes;
+import io.stackctl.backup.VolumeCopy;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.node.agent.volume.UsedVolumes;
+import io.stackctl.node.agent.volume.VolumeDirectory;
+import io.stackctl.node.control.request.RestoredState;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.member.ClusterRestore.RestoreResult;
+import io.stackctl.node.volume.manager.VolumeListing;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeUsers;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Compares the volumes in a backup file with those on this host. The host takes over a manager's node ID, so the
+ * cluster would otherwise assume that it has that manager's data, and start tasks on empty volumes.
+ */
+final class HostVolumes {
+    private final ClusterState saved;
+    private final UsedVolumes used;
+    private final VolumeUsers users;
+    private final List<String> warnings = new ArrayList<>();
+    private final List<String> missing = new ArrayList<>();
+    private RestoredState cluster;
+
+    private HostVolumes(ClusterState saved, RestoredState cluster, UsedVolumes used) {
+        this.saved = saved;
+        this.cluster = cluster;
+        this.used = used;
+        this.users = VolumeUsers.of(saved);
+    }
+
+    /** Makes tasks wait for the data that is not here, and adds that data to the result. */
+    static RestoreResult guard(ClusterState saved, RestoreResult restored, UsedVolumes used)
+            throws IOException, RuntimeFailure {
+        var host = new HostVolumes(saved, restored.cluster(), used);
+        for (VolumeCopy copy : AbsentVolumes.mountedCopies(saved)) {
+            host.check(copy);
+        }
+        // The volumes of a removed stack are needed again when it is deployed.
+        for (LocalVolume volume : saved.volumes()) {
+            if (volume.isOn(restored.identity().node())
+                    && host.users.of(volume.name()).isEmpty()) {
+                var _ = used.expect(volume.name());
+            }
+        }
+        return new RestoreResult(
+                restored.identity(), restored.label(), host.cluster, host.warnings, List.of(), host.missing);
+    }
+
+    private void check(VolumeCopy copy) throws IOException, RuntimeFailure {
+        String name = copy.name();
+        LocalVolume recorded = saved.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
+        if (recorded.awaitsRestore(copy.node())) {
+            warnings.add(
+                    VolumeReasons.restoreInProgress(name, recorded.restores().getFirst()));
+        } else if (copy.node().equals(cluster.self().id())) {
+            checkOwn(copy);
+        } else {
+            checkOther(copy, recorded);
+        }
+    }
+
+    private void checkOwn(VolumeCopy copy) throws IOException, RuntimeFailure {
+        String name = copy.name();
+        Optional<String> directory = VolumeListing.hostDirectory(users, name);
+        if (directory.isEmpty()) {
+            // The node's host name changes when its agent connects, so the commands name it by ID.
+            Optional<String> reason =
+                    used.expect(name).blockingReason(name, copy.node().value());
+            if (reason.isPresent()) {
+                missing.add(name);
+                warnings.add(reason.get());
+            }
+        } else if (!hasFiles(directory.get())) {
+            cluster = cluster.with(AbsentVolumes.hold(cluster.state(), copy));
+            missing.add(name);
+            warnings.add("directory " + directory.get()
+                    + " is missing or empty on this host; restore it with `stackctl backup restore " + name
+                    + "`, or use it as it is with `stackctl backup restore --cancel " + name + "`");
+        }
+    }
+
+    private void checkOther(VolumeCopy copy, LocalVolume recorded) throws IOException, RuntimeFailure {
+        String name = copy.name();
+        String location = "volume " + name + " is on node " + VolumeReasons.name(saved, copy.node());
+        if (recorded.nodes().isEmpty() && !users.isGlobal(name)) {
+            // Nothing ties the tasks to that node, so they may be scheduled here.
+            var _ = used.expect(name);
+        }
+        if (cluster.state().nodes().contains(copy.node())) {
+            warnings.add(location + ", which has to reconnect");
+        } else {
+            warnings.add(location + ", which has to join again"
+                    + (recorded.isOn(copy.node()) ? "; " + VolumeReasons.removed(name) : ""));
+        }
+    }
+
+    private static boolean hasFiles(String directory) {
+        try {
+            return new VolumeDirectory(VolumeDirectory.locate(directory)).hasFiles();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}

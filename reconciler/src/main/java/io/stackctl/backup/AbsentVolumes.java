@@ -1,0 +1,43 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.volume.VolumeUsers;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Finds the volumes that a restored cluster needs, but that the restore itself does not bring back. */
+public final class AbsentVolumes {
+    private AbsentVolumes() {}
+
+    /** The copies that services mounted when the state was saved. */
+    public static SortedSet<VolumeCopy> mountedCopies(ClusterState saved) {
+        var copies = new TreeSet<>(new BackupSources(saved).copies());
+        saved.volumes()
+                .forEach(volume -> volume.nodes().forEach(node -> copies.add(new VolumeCopy(volume.name(), node))));
+        var users = VolumeUsers.of(saved);
+        copies.removeIf(copy -> users.of(copy.name()).isEmpty());
+        return copies;
+    }
+
+    /** The mounted volumes that have a copy on a removed node, and no backup to restore it from. */
+    public static List<String> withoutBackup(ClusterState restored) {
+        var lost = mountedCopies(restored);
+        lost.removeIf(copy -> restored.nodes().contains(copy.node()));
+        for (PlannedRestore planned : PlannedRestore.all(restored)) {
+            var copy = new VolumeCopy(planned.volume(), planned.restore().from());
+            if (planned.restore().snapshot().isEmpty()) {
+                lost.add(copy);
+            } else {
+                lost.remove(copy);
+            }
+        }
+        return lost.stream().map(VolumeCopy::name).distinct().toList();
+    }
+
+    /** Keeps tasks from starting on the copy until {@code backup restore} fills it or is canceled. */
+    public static List<Change> hold(ClusterState state, VolumeCopy copy) {
+        return RestoreOperations.store(state, List.of(PlannedRestore.withoutBackup(state, copy)));
+    }
+}
