@@ -82,7 +82,7 @@ public final class RestorePlanner {
         SortedSet<String> volumes = selectTargetVolumes(targetSnapshots, renaming);
         addVolumesLostWithSameNode(volumes, available);
         volumes.addAll(volumesBackedUpWith(volumes));
-        List<Match> matches = selectCopies(volumes, available);
+        List<Match> matches = withoutRenamedDirectories(selectCopies(volumes, available), snapshots);
         if (matches.isEmpty()) {
             throw new RestoreRefusal("nothing can be restored: " + String.join("; ", warnings));
         }
@@ -220,6 +220,22 @@ public final class RestorePlanner {
         }
         return match.replacesExistingCopy()
                 || VolumeCopy.volume(state, name).nodes().isEmpty();
+    }
+
+    /** Another stack's directory has the same path, so restoring it could overwrite the original. */
+    private List<Match> withoutRenamedDirectories(List<Match> matches, List<BackupSnapshot> snapshots) {
+        List<Match> kept = new ArrayList<>();
+        for (Match match : matches) {
+            String saved = match.planned().restore().directory();
+            Optional<String> path =
+                    match.planned().snapshotIn(snapshots).orElseThrow().hostPath(saved);
+            if (path.isPresent() && !saved.equals(match.planned().volume())) {
+                warnings.add("host directory " + path.get() + " is not restored, because --as cannot rename it");
+            } else {
+                kept.add(match);
+            }
+        }
+        return kept;
     }
 
     private List<PlannedRestore> place(List<Match> matches) throws RestoreRefusal {

@@ -116,7 +116,9 @@ class ClusterRestoreTest {
                         "--advertise-addr",
                         drill.address()));
                 assertThat(recovered.err())
-                        .contains("Restoring other_data from backup", production.address())
+                        .contains(
+                                "Restoring other_data from backup",
+                                "at " + production.host().address())
                         .doesNotContain("Restoring shop_data");
                 cluster.awaitRunning(drill, "other", 1);
                 drill.good(recommended(recovered, "backup restore --id .*"));
@@ -128,10 +130,14 @@ class ClusterRestoreTest {
                                 .err())
                         .contains("before volume shop_data was deleted");
                 assertThat(read(production)).isEqualTo("deleted\n");
-                var origins = production
+                var newest = production
                         .good(recommended(production.run("backup", "ls"), "backup ls .*"))
+                        .lines()
+                        .filter(row -> row.contains("shop_data"))
+                        .toList()
+                        .getLast()
                         .strip();
-                var origin = origins.substring(origins.lastIndexOf(' ') + 1);
+                var origin = newest.substring(newest.lastIndexOf(' ') + 1);
                 assertThat(production.good("backup", "restore", "--dry-run", "--cluster", origin, "shop"))
                         .contains("by cluster " + origin);
             } finally {

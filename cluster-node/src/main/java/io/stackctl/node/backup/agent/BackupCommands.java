@@ -107,8 +107,7 @@ public final class BackupCommands implements VolumeBackups {
     public void restore(VolumeRestore command, CommandStream stream)
             throws IOException, RuntimeFailure, InterruptedException {
         try (var scratch = Scratch.create(engine());
-                var restore = new StagedRestore(
-                        new VolumeTarget(engine(), usedVolumes, scratch, command), scratch, command)) {
+                var restore = new StagedRestore(target(command, scratch), scratch, command)) {
             var staged =
                     BackupResult.newBuilder().setSnapshot(command.getSnapshot()).build();
             runAndSendResult(stream, () -> {
@@ -137,6 +136,12 @@ public final class BackupCommands implements VolumeBackups {
             }
             throw failure;
         }
+    }
+
+    private RestoreTarget target(VolumeRestore command, Scratch scratch) throws IOException, RuntimeFailure {
+        return command.getHostPath().isEmpty()
+                ? new VolumeTarget(engine(), usedVolumes, scratch, command)
+                : DirectoryTarget.of(engine(), command.getHostPath());
     }
 
     private static boolean awaitConfirmation(CommandStream stream) throws InterruptedException {

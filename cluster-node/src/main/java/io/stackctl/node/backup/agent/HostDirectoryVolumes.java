@@ -40,8 +40,8 @@ record HostDirectoryVolumes(EngineVolumes engine, Map<String, String> paths, Map
      */
     static Path locate(EngineVolumes engine, String path) throws IOException, RuntimeFailure {
         String volumes = engine.directory();
-        boolean onHost = VolumeDirectory.locate(volumes).equals(Path.of(volumes));
-        Path directory = Path.of(onHost ? path : VolumeDirectory.HOST_ROOT + path);
+        Path directory = belowHostRoot(engine, path);
+        boolean onHost = directory.equals(Path.of(path));
         if (!Files.isDirectory(directory)) {
             throw new IOException(path + " is not a directory on the node; x-backup needs a bind mount of a directory");
         }
@@ -50,6 +50,13 @@ record HostDirectoryVolumes(EngineVolumes engine, Map<String, String> paths, Map
             throw new IOException(path + " contains the engine's volumes; bind only the directory that has the data");
         }
         return resolved;
+    }
+
+    /** Like {@link #locate}, for a path that may not exist. */
+    static Path belowHostRoot(EngineVolumes engine, String path) throws IOException, RuntimeFailure {
+        String volumes = engine.directory();
+        return Path.of(
+                VolumeDirectory.locate(volumes).equals(Path.of(volumes)) ? path : VolumeDirectory.HOST_ROOT + path);
     }
 
     @Override

@@ -4,8 +4,12 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.backup.BackupSchedule;
 import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.backup.BackupSources;
+import io.stackctl.backup.HostDestination;
 import io.stackctl.backup.PlannedRestore;
+import io.stackctl.backup.RepositoryDamage;
 import io.stackctl.backup.RestoreOperations;
+import io.stackctl.backup.RestoreRefusal;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.volume.manager.AbortCheck;
@@ -19,9 +23,11 @@ import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.VolumeCommand;
 import io.stackctl.wire.proto.VolumeRestore;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +56,19 @@ record RestoreRunner(
         if (RestoreOperations.begin(operation.state(), stateAtPlanning, restores)
                 instanceof Outcome.Refused(var reason)) {
             throw Refusals.refused(reason);
+        }
+        var sources = new BackupSources(operation.state());
+        for (var planned : restores) {
+            var _ = hostPath(sources, planned, snapshot(planned, snapshots));
+        }
+    }
+
+    private Optional<String> hostPath(BackupSources sources, PlannedRestore planned, BackupSnapshot snapshot)
+            throws StatusException {
+        try {
+            return HostDestination.of(operation.state(), sources, planned, snapshot);
+        } catch (RestoreRefusal refusal) {
+            throw Refusals.refused(String.valueOf(refusal.getMessage()));
         }
     }
 
@@ -132,6 +151,7 @@ record RestoreRunner(
             throws StatusException, InterruptedException {
         var state = operation.state();
         var users = VolumeUsers.of(state);
+        var sources = new BackupSources(state);
         for (var planned : restores) {
             var snapshot = snapshot(planned, snapshots);
             var command = VolumeRestore.newBuilder()
@@ -139,6 +159,8 @@ record RestoreRunner(
                             .access())
                     .setSnapshot(snapshot.id())
                     .setSkipSpaceCheck(skipSpaceCheck)
+                    .setReportDamage(true)
+                    .setHostPath(hostPath(sources, planned, snapshot).orElse(""))
                     .addAllTags(snapshot.tags())
                     .setDirectory(planned.restore().directory())
                     .setName(Refusals.requireValidName(planned.volume()));
@@ -151,13 +173,24 @@ record RestoreRunner(
                             () -> stack(planned, snapshot)
                                     .ifPresent(stack -> command.addAllLabels(
                                             Pairs.toMessages(new TreeMap<>(Map.of(Namespace.LABEL, stack))))));
-            // Check early: a standalone container that uses the volume would make this swap fail after others have
-            // succeeded.
-            var _ = NodeCopies.query(state, nodes, planned.node(), List.of(planned.volume()), false, guard);
+            if (command.getHostPath().isEmpty()) {
+                // Check early: a standalone container that uses the volume would make this swap fail after others have
+                // succeeded.
+                var _ = NodeCopies.query(state, nodes, planned.node(), List.of(planned.volume()), false, guard);
+            }
             operation.reportStep(
                     "Downloading " + planned.volume() + " on " + VolumeReasons.name(state, planned.node()));
             calls.add(nodes.open(planned.node(), VolumeCommand.newBuilder().setRestore(command), guard));
-            var _ = operation.awaitResult(calls.getLast());
+            requireIntact(planned.restore().repository(), operation.awaitResult(calls.getLast()));
+        }
+    }
+
+    private void requireIntact(String repository, BackupResult download) throws StatusException, InterruptedException {
+        if (!download.getDamage().isEmpty()) {
+            operation.store(
+                    "record the damage of repository " + repository,
+                    state -> RepositoryDamage.record(state, repository, Instant.now(), download.getDamage()));
+            throw Refusals.refused(download.getDamage());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.stackctl.node.volume.manager;
 
 import io.grpc.StatusException;
+import io.stackctl.backup.BackupSources;
 import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -60,6 +61,11 @@ public final class VolumeNodes {
         if ((command.hasBackup() || command.hasDump() || command.hasRestore())
                 && session.maxLogFormat() < BackupRepository.FORMAT) {
             throw Refusals.refused("the daemon on node " + hostname + " is too old for backups; upgrade it");
+        }
+        if (!command.getRestore().getHostPath().isEmpty()
+                && session.maxLogFormat() < BackupSources.HOST_DIRECTORY_FORMAT) {
+            throw Refusals.refused(
+                    "the daemon on node " + hostname + " is too old to restore a host directory; upgrade it");
         }
         var id = UUID.randomUUID().toString();
         // Also check that the node's session is still open, because the command stream does not detect a network

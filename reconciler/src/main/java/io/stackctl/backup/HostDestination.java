@@ -1,0 +1,49 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.spec.DataDirectory;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the host directory that a restore replaces. Tags can be forged, so only a spec can name it. */
+public final class HostDestination {
+    private HostDestination() {}
+
+    /** Empty for an ordinary volume. */
+    public static Optional<String> of(
+            ClusterState state, BackupSources sources, PlannedRestore planned, BackupSnapshot snapshot)
+            throws RestoreRefusal {
+        Optional<String> path = sources.hostPath(planned.volume());
+        Optional<String> saved = snapshot.hostPath(planned.restore().directory());
+        if (path.isPresent()) {
+            requireNoOtherUser(state, planned, path.get());
+        } else if (saved.isPresent()) {
+            throw new RestoreRefusal("the backup has host directory " + saved.get()
+                    + ", which no service binds with x-backup; deploy that service first, with 0 replicas");
+        }
+        return path;
+    }
+
+    /** The restore stops only the tasks that declare the directory as their data. */
+    private static void requireNoOtherUser(ClusterState state, PlannedRestore planned, String path)
+            throws RestoreRefusal {
+        List<ServiceSpec> running = state.tasks()
+                .values()
+                .filter(task -> task.alive() && task.node().equals(Optional.of(planned.node())))
+                .flatMap(task -> state.specs().get(task.spec()).stream())
+                .toList();
+        for (ServiceSpec spec : running) {
+            boolean binds = spec.container().mounts().stream()
+                    .anyMatch(mount ->
+                            mount instanceof MountSpec.Bind bind && (bind.source() + "/").startsWith(path + "/"));
+            if (binds
+                    && DataDirectory.of(spec).stream()
+                            .noneMatch(directory -> directory.volume().equals(planned.volume()))) {
+                throw new RestoreRefusal(
+                        "service " + spec.name() + " also binds host directory " + path + "; stop it first");
+            }
+        }
+    }
+}
