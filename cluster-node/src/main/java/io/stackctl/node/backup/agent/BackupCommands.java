@@ -38,7 +38,7 @@ public final class BackupCommands implements VolumeBackups {
     private final Processes processes;
     private final BackupCache cache = new BackupCache();
     private final Lock pauseLock = new ReentrantLock(true);
-    private final RestoreSpace restoreSpace = new RestoreSpace();
+    private final RestoreSpace restoreSpace = new RestoreSpace(cache);
 
     public BackupCommands(ContainerRuntime runtime, UsedVolumes usedVolumes, Processes processes) {
         this.runtime = runtime;
@@ -110,8 +110,9 @@ public final class BackupCommands implements VolumeBackups {
                 var restore = new StagedRestore(target(command, scratch), scratch, command)) {
             var staged =
                     BackupResult.newBuilder().setSnapshot(command.getSnapshot()).build();
-            runAndSendResult(stream, () -> {
-                restore.stage(new Restic(command.getRepository()), restoreSpace);
+            var progress = new ProgressMeter();
+            runAndSendResult(stream, progress, () -> {
+                restore.stage(new Restic(command.getRepository()).withProgress(progress::set), restoreSpace);
                 return staged;
             });
             runAndSendResult(stream, () -> {

@@ -24,6 +24,12 @@ final class RestoreSpace {
     /** The bytes of the downloads in progress, by device. */
     private final Map<Object, Long> reserved = new HashMap<>();
 
+    private final BackupCache cache;
+
+    RestoreSpace(BackupCache cache) {
+        this.cache = cache;
+    }
+
     interface Reservation extends AutoCloseable {
         @Override
         void close();
@@ -33,6 +39,7 @@ final class RestoreSpace {
     Reservation reserve(Restic restic, VolumeRestore command, List<Path> destinations)
             throws IOException, InterruptedException {
         if (command.getSkipSpaceCheck()) {
+            cache.discardIf(_ -> true);
             return () -> {};
         }
         // The size of the whole snapshot is an upper bound that needs no request to the repository.
@@ -68,6 +75,7 @@ final class RestoreSpace {
         for (Path destination : destinations) {
             Object device = Files.getAttribute(destination, "unix:dev");
             long onDevice = needed.merge(device, bytes, Long::sum) + reserved.getOrDefault(device, 0L);
+            cache.makeRoom(onDevice);
             if (!DiskUsage.of(destination).keepsReserveAfter(onDevice)) {
                 return Optional.empty();
             }

@@ -327,6 +327,10 @@ docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
     void aKeptMirrorGivesWayToOtherDataAndGoesWithItsVolume() throws Exception {
         shell("mount -t tmpfs -o size=8g roomy $PWD");
         try {
+            shell("docker volume create kept");
+            var large = new Restic.Snapshot(backup(LIMIT, false, "kept").id(), List.of("size=" + (5L << 30)));
+            restore(large, "kept", "incoming", true);
+            assertThat(shell("ls; docker volume rm incoming")).doesNotContain("scratch");
             for (var event : List.of("docker volume rm kept", "mount -o remount,size=3g $PWD")) {
                 shell("docker volume create kept");
                 backup(LIMIT, false, "kept");
