@@ -90,7 +90,7 @@ final class RolloutStep {
         }
     }
 
-    /** Removes the new tasks that are about to take over from serving tasks, and returns whether there were any. */
+    /** Stops the new tasks that are about to take over from serving tasks, and returns whether there were any. */
     private boolean withdrawReplacements() {
         boolean withdrawn = false;
         for (SlotRolloutState slot : slots.all()) {
@@ -101,8 +101,10 @@ final class RolloutStep {
             }
             List<Task> tasks = slot.place().occupants();
             boolean replacesOldTask = tasks.size() > 1 && OutdatedTasks.isOutdated(draft, service, tasks.getFirst());
-            if (replacesOldTask && Retry.canReschedule(draft.spec(service).restart(), tasks.getLast())) {
-                draft.put(TaskShutdown.begin(draft, tasks.getLast(), Desired.REMOVE));
+            if (replacesOldTask) {
+                // A task that must not run twice stays in the history, which keeps the rollout from repeating it.
+                boolean repeatable = Retry.canReschedule(draft.spec(service).restart(), tasks.getLast());
+                draft.put(TaskShutdown.begin(draft, tasks.getLast(), repeatable ? Desired.REMOVE : Desired.SHUTDOWN));
                 withdrawn = true;
             }
         }
