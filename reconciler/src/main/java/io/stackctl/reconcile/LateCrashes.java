@@ -25,7 +25,7 @@ final class LateCrashes {
 
     /** The changes that reopen rollouts; empty if the release may end. */
     static List<Change> reopenRollouts(TickDraft draft, Release release) {
-        List<Service> services = release.services().toList();
+        List<Service> services = ReleaseTransitions.awaitedServices(release);
         if (!services.stream().allMatch(LateCrashes::hasSucceeded)) {
             return List.of();
         }

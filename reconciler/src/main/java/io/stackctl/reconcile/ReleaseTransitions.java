@@ -128,10 +128,15 @@ final class ReleaseTransitions {
         draft.put(changes);
     }
 
-    private static StackRevision.Result result(Release release) {
-        var services = release.services()
+    /** The services whose rollouts decide the release's result. */
+    static List<Service> awaitedServices(Release release) {
+        return release.services()
                 .filter(service -> !isPausedOutside(release, service))
                 .toList();
+    }
+
+    private static StackRevision.Result result(Release release) {
+        var services = awaitedServices(release);
         if (services.stream().anyMatch(service -> service.progress() instanceof Progress.Rolling)) {
             return StackRevision.Result.ROLLING;
         }

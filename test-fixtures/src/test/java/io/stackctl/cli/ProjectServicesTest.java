@@ -307,4 +307,12 @@ class ProjectServicesTest {
         run(0, "start shop_db");
         assertThat(run(0, "start web").err()).doesNotContain("WARNING");
     }
+
+    @Test
+    void aFailedPreDeployJobCountsEvenIfASkippedServiceHasItsName() throws IOException {
+        write("services: {web: {<<: *app, x-pre-deploy: migrate}, web-pre-deploy: {<<: *app}}");
+        variables.put("TAG", "missing");
+
+        run(4, UP + " --service web");
+    }
 }

@@ -112,6 +112,7 @@ final class Handlers {
                 .setResolveImage(ResolveImageMessage.RESOLVE_IMAGE_ALWAYS)
                 .setMessage(misleadingMessage(file.spec().name(), false))
                 .setPrune(deploy.prune())
+                .addAllSkippedServices(deploy.skipped())
                 .setAllowPending(deploy.allowPending())
                 .setCanary(deploy.canary())
                 .setKeep(deploy.keep())

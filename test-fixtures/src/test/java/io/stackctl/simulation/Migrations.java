@@ -34,7 +34,9 @@ final class Migrations {
                 pending.put(name, wanted);
                 var dependency = file.stack() + "_" + wanted.dependsOn;
                 boolean warned = plan.warnings().stream().anyMatch(warning -> warning.contains("x-pre-deploy"));
-                if (!wanted.dependsOn.isEmpty() && world.service(dependency).isEmpty() && !warned) {
+                if (file.services().containsKey(wanted.dependsOn)
+                        && world.service(dependency).isEmpty()
+                        && !warned) {
                     dependencies.put(name, dependency);
                 }
             }

@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -43,6 +44,8 @@ final class NoSuccessWhileCrashing implements Invariant {
     private static void checkSettled(World world, Release release) {
         release.services()
                 .filter(service -> release.changes(service.id()))
+                .filter(service -> !(release.revision().origin().skips(service.name())
+                        && service.progress() instanceof Progress.Paused))
                 .forEach(service -> Violation.unless(
                         !hasCrashed(world, service, 1), "the release settles while %s crashes", service.name()));
     }

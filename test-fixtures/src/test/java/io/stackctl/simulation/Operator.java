@@ -170,10 +170,15 @@ final class Operator {
             volumes.model.unsurveyed();
         }
         var before = world.leader.withPendingRequests();
+        if (PartialDeploys.isRefusedByClient(before, deploy)) {
+            return false;
+        }
         var deployed = handlers.deploy(deploy);
         deployed.ifPresent(reply -> {
             ledger.deployed(deploy.file(), reply.plan().orElseThrow());
-            writers.deployed(before, deploy.file(), deploy.prune());
+            PartialDeploys.checkAccepted(world, before, deploy);
+            writers.deployed(
+                    before, deploy.file(), deploy.prune() && deploy.skipped().isEmpty());
             order.deployed(deploy.file().stack(), world.now);
             plans.expect(before, reply.plan().orElseThrow());
         });

@@ -3,7 +3,9 @@ package io.stackctl.simulation;
 import io.stackctl.cluster.StackRevision.OnFailure;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.ServiceOperations.Operation;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** One step of an operator's script. Steps refer to objects by name, so a script stays valid when others are left out. */
 sealed interface OperatorCommand {
@@ -17,8 +19,36 @@ sealed interface OperatorCommand {
             Optional<OnFailure> onFailure,
             boolean reviewed,
             boolean allowPending,
-            int keep)
-            implements OperatorCommand {}
+            int keep,
+            List<String> skipped)
+            implements OperatorCommand {
+        Deploy(
+                StackFile file,
+                boolean prune,
+                int canary,
+                Optional<OnFailure> onFailure,
+                boolean reviewed,
+                boolean allowPending,
+                int keep) {
+            this(file, prune, canary, onFailure, reviewed, allowPending, keep, List.of());
+        }
+
+        /** Leaves a service of the file out, as an inactive profile or {@code --service} does. */
+        Deploy skipping(String service) {
+            var services = new TreeMap<>(file.services());
+            services.remove(service);
+            var rest = new StackFile(file.stack(), services, file.password(), file.internal());
+            return new Deploy(
+                    rest,
+                    prune,
+                    canary,
+                    onFailure,
+                    reviewed,
+                    allowPending,
+                    keep,
+                    List.of(file.stack() + "_" + service));
+        }
+    }
 
     /** {@code docker stack deploy}: one call for each object. */
     record DockerDeploy(StackFile file, boolean prune) implements OperatorCommand {}

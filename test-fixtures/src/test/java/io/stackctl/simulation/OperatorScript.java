@@ -79,7 +79,7 @@ final class OperatorScript {
     }
 
     static List<OperatorCommand> of(long seed) {
-        return ScopedScript.mixedInto(new OperatorScript(seed).generate(), seed);
+        return ScopedScript.mixedInto(PartialDeploys.mixedInto(new OperatorScript(seed).generate(), seed), seed);
     }
 
     private List<OperatorCommand> generate() {

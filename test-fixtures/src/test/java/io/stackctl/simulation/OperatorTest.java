@@ -47,7 +47,12 @@ class OperatorTest {
             }
             assertThat(coverage.counted())
                     .containsKeys("exit Converged", "exit Canary", "exit RolledBack", "exit Failed", "exit Superseded")
-                    .containsKeys("record read", "record read after a rename", "loss announced", "plan compared");
+                    .containsKeys(
+                            "record read",
+                            "record read after a rename",
+                            "loss announced",
+                            "service skipped",
+                            "plan compared");
         }
     }
 

@@ -76,6 +76,7 @@ final class ProjectOrderKept implements Invariant {
                         .forEach((name, condition) -> world.service(stack + "_" + name)
                                 .filter(other -> release.get().key(other.id()).isPresent()
                                         && !other.stopped()
+                                        && !release.get().revision().origin().skips(other.name())
                                         && ProjectLifecycle.applies(world.state.spec(other))
                                         && world.state.spec(other).mode() instanceof Mode.Replicated(int replicas)
                                         && replicas > 0)

@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import io.stackctl.cli.client.StatusReader;
 import io.stackctl.cli.progress.Expectation;
+import io.stackctl.cli.progress.PartialStatus;
 import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
@@ -264,8 +265,9 @@ final class StackModel implements Invariant {
         var status = StatusReader.read(StatusWriter.stack(world.state, stack));
         // A request that changes nothing makes no transaction here, whereas a manager stores its reply.
         var expected = waiting.expected();
+        var skipped = waiting.deploy().map(OperatorCommand.Deploy::skipped).orElse(List.of());
         var verdict = Verdict.of(
-                status,
+                PartialStatus.of(status, skipped, expected),
                 new Expectation(
                         status.revision(),
                         expected.stackRevision(),
@@ -299,6 +301,9 @@ final class StackModel implements Invariant {
     private void converged(OperatorCommand.Deploy deploy, long revision) {
         fileRuns(deploy.file());
         for (var service : running.services()) {
+            if (deploy.skipped().contains(service.name())) {
+                continue;
+            }
             Violation.unless(
                     !deploy.prune() || deploy.file().byFullName().containsKey(service.name()),
                     "exit code 0, but %s was not pruned",
@@ -313,6 +318,11 @@ final class StackModel implements Invariant {
                 .flatMap(Stack::current)
                 .orElseThrow()
                 .result();
+        if (result == StackRevision.Result.PAUSED
+                && !deploy.skipped().isEmpty()
+                && !wait.orElseThrow().expected().changed()) {
+            return; // A partial deploy without changes leaves the release of a failed, skipped service open.
+        }
         Violation.unless(result == StackRevision.Result.SETTLED, "exit code 0, but the revision is %s", result);
         converged = revision;
         mayLackObject = false;

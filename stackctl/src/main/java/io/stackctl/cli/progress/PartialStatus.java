@@ -18,7 +18,10 @@ public final class PartialStatus {
         var included = new ArrayList<ServiceState>();
         boolean pausedOutside = false;
         for (ServiceState service : status.services()) {
-            if (!skipped.contains(service.name()) || keepsReleaseOpen(service.service())) {
+            // A pre-deploy job can have the name of a skipped service that was never deployed.
+            if (!skipped.contains(service.name())
+                    || service.service().preDeploy()
+                    || keepsReleaseOpen(service.service())) {
                 included.add(service);
             } else {
                 pausedOutside |= service.service().progress() instanceof Progress.Paused;
