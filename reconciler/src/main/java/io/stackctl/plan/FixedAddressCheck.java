@@ -160,6 +160,6 @@ final class FixedAddressCheck {
 
     private static String inUse(String holder) {
         return "is in use by " + holder
-                + "; choose a free address (stackctl network inspect lists those in use), or remove the stack and deploy it again";
+                + "; choose a free address (stackctl network inspect --verbose lists those in use), or remove the stack and deploy it again";
     }
 }

@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.plan.Refusal.Unplaceable;
 import io.stackctl.schedule.Capacity;
@@ -10,6 +11,7 @@ import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeAffinity;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;
@@ -87,7 +89,7 @@ final class VolumeCheck {
                         && (allowedNow instanceof VolumeAffinity.Nodes.Split || abandonsWritableCopy)) {
                     var reason = new Unplaceable.NodeReason(
                             VolumeReasons.name(after, nodes.first()),
-                            separationMessage(after, spec, pinningVolume, conflicting.get()));
+                            separationMessage(after, spec, pinningVolume, nodes.first(), conflicting.get()));
                     draft.refusals.add(new Unplaceable(service.after().name(), 0, slots.size(), List.of(reason)));
                     break;
                 }
@@ -97,7 +99,7 @@ final class VolumeCheck {
     }
 
     private static String separationMessage(
-            ClusterState state, ServiceSpec spec, String pinningVolume, LocalVolume created) {
+            ClusterState state, ServiceSpec spec, String pinningVolume, NodeId node, LocalVolume created) {
         boolean isProjectBind = ArchiveConfigs.projectVolumes(spec.container()).stream()
                 .anyMatch(mount -> mount.name().equals(Optional.of(created.name())));
         return "holds the service's data, but the new volume " + created.name()
@@ -105,7 +107,10 @@ final class VolumeCheck {
                 + (isProjectBind
                         ? "add `:ro` or `x-bind: upload` to the binds of that directory"
                         : "give each service its own volume")
-                + (VolumeReasons.isNew(state, pinningVolume) ? "" : ", or " + VolumeReasons.move(pinningVolume));
+                + (VolumeReasons.isNew(state, pinningVolume)
+                        ? ""
+                        : ", or "
+                                + VolumeRemedies.of(state, pinningVolume, node).move());
     }
 
     /**
@@ -150,7 +155,8 @@ final class VolumeCheck {
                     yield Optional.of(new Unplaceable.NodeReason(
                             VolumeReasons.name(state, nodes.first()),
                             "holds volume " + volume + ", but was removed from the cluster; "
-                                    + VolumeReasons.removed(volume)));
+                                    + VolumeRemedies.of(state, volume, nodes.first())
+                                            .reclaimOrForget()));
                 }
                 var capacity = Capacity.onEach(state, service.after().spec(), existing);
                 yield capacity.reasons().stream()
@@ -163,7 +169,9 @@ final class VolumeCheck {
                                                 ? VolumeReasons.writableCopyReason(reason.reason())
                                                 : "holds volume " + volume + ", but cannot run the service: "
                                                         + reason.reason()
-                                                        + "; " + VolumeReasons.move(volume)
+                                                        + "; "
+                                                        + VolumeRemedies.of(state, volume, reason.node())
+                                                                .move()
                                                         + " and deploy again, or set x-disposable: true on the volume to start with an empty one"));
             }
         };

@@ -112,7 +112,8 @@ final class VolumeWarnings {
         return "volume " + volume + " already exists on " + formatNames(nodes)
                 + " with options that differ from the compose file (" + String.join(", ", differences)
                 + "), and Docker does not update existing volumes. Rename the volume in the file, or recreate "
-                + "it and lose its data: run stackctl service rm " + String.join(" ", services)
+                + "it and lose its data: run stackctl stop " + String.join(" ", services) + ", stackctl service rm "
+                + String.join(" ", services)
                 + ", then stackctl volume rm --all " + volume + ", and deploy again";
     }
 

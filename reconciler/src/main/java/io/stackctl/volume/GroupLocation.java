@@ -15,6 +15,7 @@ import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.spec.project.SharedNamespaces;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.ServiceGroup.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -260,7 +261,8 @@ final class GroupLocation {
 
     private String remedy(NodePin pin) {
         return isMovable(pin)
-                ? VolumeReasons.move(pin.volume().orElseThrow())
+                ? VolumeRemedies.ofAny(state, pin.volume().orElseThrow(), pin.nodes())
+                        .move()
                 : "copy what " + pin.service() + " needs to the other node, "
                         + pin.volume()
                                 .map(volume -> "stop the service, run `stackctl volume forget " + volume + "`, ")

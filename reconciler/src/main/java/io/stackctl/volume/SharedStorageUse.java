@@ -42,7 +42,8 @@ final class SharedStorageUse {
         }
         return Optional.of("volume " + volume.name() + " is recorded on " + VolumeReasons.names(state, volume.nodes())
                 + ", but may have newer data in shared storage on " + VolumeReasons.names(state, sharedNodes)
-                + "; choose the shared storage with `stackctl volume forget " + volume.name()
+                + "; choose the shared storage with `stackctl volume forget "
+                + (volume.nodes().size() > 1 ? "--node NODE " : "") + volume.name()
                 + "`, or exclude its nodes with a placement constraint");
     }
 

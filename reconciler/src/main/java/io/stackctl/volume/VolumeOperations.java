@@ -10,6 +10,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.DataDirectory;
+import io.stackctl.storage.VolumeRemedies;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -109,7 +110,9 @@ public final class VolumeOperations {
         var volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
         if (!volume.nodes().isEmpty() && !volume.isOn(to) && !hasCopyPerNode(state, volume)) {
             return refused("volume " + name + " is on " + VolumeReasons.names(state, volume.nodes())
-                    + "; import it there, or first " + VolumeReasons.lost(name));
+                    + "; import it there, or first stop its services and "
+                    + VolumeRemedies.ofAny(state, name, volume.nodes()).forget()
+                    + (volume.nodes().size() > 1 ? " for each node" : ""));
         }
         if (!state.volumes().contains(name) && state.volumes().size() >= Limits.VOLUMES) {
             return refused(VolumeReasons.limitReached(name));
@@ -259,7 +262,7 @@ public final class VolumeOperations {
         if (state.nodes().get(node).filter(Node::keepsTasks).isPresent()
                 && tasks(state, name, node::equals).anyMatch(Task::shouldRun)) {
             return refused("volume " + name + " is in use on node " + VolumeReasons.name(state, node)
-                    + ", which is up; " + VolumeReasons.move(name) + ", or stop its services first");
+                    + ", which is up; " + VolumeRemedies.of(state, name, node).move() + ", or stop its services first");
         }
         return new Outcome.Accepted(List.of(new Change.PutVolume(volume.get().retiredOn(node))));
     }

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.storage.VolumeRemedies;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,20 +36,21 @@ public final class VolumeReasons {
         if (isNew(state, volume)) {
             return "node " + name + " " + writableCopyReason(rejection);
         }
+        var remedies = VolumeRemedies.of(state, volume, id);
         var found = state.nodes().get(id);
         if (found.isEmpty()) {
             return prefix + ", which was removed from the cluster; " + restoreHint(state, volume, name)
-                    + removed(volume);
+                    + remedies.reclaimOrForget();
         }
         var node = found.get();
         if (node.status().state() != Node.State.READY) {
             return prefix + ", which is down; bring the node back, or " + restoreHint(state, volume, name)
-                    + lost(volume);
+                    + (VolumeRemedies.mayHaveRejoined(state, id) ? remedies.reclaimOrForget() : remedies.forget());
         }
         return switch (node.availability()) {
-            case ACTIVE -> prefix + " (" + rejection + "); " + move(volume);
-            case PAUSE -> prefix + ", which is paused; " + activateHint(name) + move(volume);
-            case DRAIN -> prefix + ", which is drained; " + activateHint(name) + move(volume);
+            case ACTIVE -> prefix + " (" + rejection + "); " + remedies.move();
+            case PAUSE -> prefix + ", which is paused; " + activateHint(state, id) + remedies.move();
+            case DRAIN -> prefix + ", which is drained; " + activateHint(state, id) + remedies.move();
         };
     }
 
@@ -70,24 +72,23 @@ public final class VolumeReasons {
                 + " `stackctl cp` and remove the service that wrote them";
     }
 
-    private static String activateHint(String node) {
-        return "run `stackctl node update --availability active " + node + "`, or ";
+    private static String activateHint(ClusterState state, NodeId node) {
+        return "run `stackctl node update --availability active " + VolumeRemedies.nodeArgument(state, node) + "`, or ";
     }
 
     /** The remedy that suggests moving the volume. */
     public static String move(String volume) {
-        return "move the data with `stackctl volume move " + volume + " NODE`";
+        return VolumeRemedies.ofOnlyCopy(volume).move();
     }
 
     /** The remedy for a volume whose node was removed from the cluster. */
     public static String removed(String volume) {
-        return "if its host has rejoined, run `stackctl volume move " + volume + " NODE --use-existing`, or else "
-                + lost(volume);
+        return VolumeRemedies.ofOnlyCopy(volume).reclaimOrForget();
     }
 
     /** The remedy that suggests giving up the volume's data. */
     public static String lost(String volume) {
-        return "abandon the data with `stackctl volume forget " + volume + "`";
+        return VolumeRemedies.ofOnlyCopy(volume).forget();
     }
 
     /** The message for a task whose volumes are on different nodes. */
@@ -95,7 +96,12 @@ public final class VolumeReasons {
         return volumes.stream()
                         .map(volume -> "volume " + volume.name() + " is on " + names(state, volume.nodes()))
                         .collect(Collectors.joining(", and "))
-                + "; the task needs them on one node: " + move(volumes.getLast().name());
+                + "; the task needs them on one node: "
+                + VolumeRemedies.ofAny(
+                                state,
+                                volumes.getLast().name(),
+                                volumes.getLast().nodes())
+                        .move();
     }
 
     public static String names(ClusterState state, Collection<NodeId> nodes) {

@@ -15,6 +15,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.fixtures.FreePorts;
+import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.fixtures.node.MemoryStore;
 import io.stackctl.node.ClientChannel;
 import io.stackctl.node.control.leader.Peers;
@@ -191,7 +192,7 @@ class TcpHostTest {
                 .doesNotContain("PRIVATE");
         assertThat(Files.readString(kept())).contains("PRIVATE KEY");
         assertThat(run("swarm leave").err()).startsWith("this command acts on the daemon's host");
-        assertThat(good("context rm -f prod").err()).contains("; revoke it with stackctl swarm client rm.");
+        assertThat(good("context rm -f prod").err()).contains("; revoke it with stackctl swarm client rm ");
         assertThat(kept()).doesNotExist();
     }
 
@@ -284,6 +285,11 @@ class TcpHostTest {
         assertThat(run("context create old --host tcp://127.0.0.1 --certificate " + file)
                         .err())
                 .startsWith("the client certificate " + file + " expired at ");
+
+        var renewed = directory.resolve("new.pem");
+        good("-H unix:///manager.sock "
+                + String.join(" ", PrintedCommand.in(run.err(), "swarm client create", "new -o " + renewed)));
+        good("--host tcp://127.0.0.1:" + port.port() + " --certificate " + renewed + " node ls");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.stackctl.e2e;
 
+import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
 import io.stackctl.fixtures.node.FakeContainerOperations;
 import io.stackctl.node.docker.ContainerDefinition;
@@ -21,6 +22,7 @@ import io.stackctl.spec.Platform;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.view.NetworkAssignment;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A no-op engine that responds immediately: every registry image exists, and containers run until they are stopped. Measurements
@@ -43,8 +46,34 @@ public final class IdleRuntime implements ContainerRuntime {
     private final Map<String, NetworkAssignment> networks = new ConcurrentHashMap<>();
     private final Map<String, ContainerDefinition> definitions = new ConcurrentHashMap<>();
     private final MemoryImages stored = new MemoryImages();
+    private final Set<String> rateLimited = ConcurrentHashMap.newKeySet();
     private volatile boolean silent;
     private volatile Optional<EngineVolumes> volumes = Optional.empty();
+
+    private volatile String hostname = "idle";
+    private volatile Program program = _ -> Optional.empty();
+
+    /** The output of the containers that crash, by name. */
+    private final Map<String, String> crashes = new ConcurrentHashMap<>();
+
+    /** Decides what a container will do, when it is created. */
+    interface Program {
+        /** Returns the container's output if it crashes. */
+        Optional<String> prepare(ContainerDefinition container) throws RuntimeFailure;
+    }
+
+    /** Makes the registry refuse to resolve the image. */
+    void rateLimit(String image) {
+        rateLimited.add(image);
+    }
+
+    void useHostname(String name) {
+        hostname = name;
+    }
+
+    void useProgram(Program next) {
+        program = next;
+    }
 
     void useVolumes(EngineVolumes supported) {
         volumes = Optional.of(supported);
@@ -89,7 +118,7 @@ public final class IdleRuntime implements ContainerRuntime {
         respond();
         return new EngineDescription(
                 new Node.Engine("28.0.0", "1.48", Immutable.emptyMap(), List.of("Network/bridge")),
-                "idle",
+                hostname,
                 new Platform("linux", "x86_64"),
                 64_000_000_000L,
                 256L << 30,
@@ -107,7 +136,10 @@ public final class IdleRuntime implements ContainerRuntime {
     }
 
     @Override
-    public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> login) {
+    public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> login) throws RuntimeFailure {
+        if (rateLimited.contains(reference)) {
+            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "toomanyrequests");
+        }
         return Optional.empty();
     }
 
@@ -130,7 +162,8 @@ public final class IdleRuntime implements ContainerRuntime {
     }
 
     @Override
-    public Created create(ContainerDefinition order) {
+    public Created create(ContainerDefinition order) throws RuntimeFailure {
+        program.prepare(order).ifPresent(output -> crashes.put(order.name(), output));
         definitions.put(order.name(), order);
         containers.putIfAbsent(
                 order.name(), new Container(order.name(), order.task(), order.labels(), Condition.CREATED));
@@ -139,7 +172,7 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public void start(String container) {
-        become(container, Condition.RUNNING);
+        become(container, crashes.containsKey(container) ? Condition.EXITED : Condition.RUNNING);
     }
 
     @Override
@@ -171,17 +204,17 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public Optional<ContainerState> inspect(String container) {
-        return Optional.ofNullable(containers.get(container)).map(IdleRuntime::state);
+        return Optional.ofNullable(containers.get(container)).map(this::state);
     }
 
-    private static ContainerState state(Container found) {
+    private ContainerState state(Container found) {
         return new ContainerState(
                 found.name(),
                 found.name(),
                 found.labels(),
                 found.condition(),
                 0,
-                0,
+                crashes.containsKey(found.name()) ? 1 : 0,
                 false,
                 Optional.empty(),
                 Health.NONE,
@@ -224,10 +257,12 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public LogStream logs(String container, LogQuery query) {
+        var unread = new AtomicReference<>(Optional.ofNullable(crashes.get(container)));
         return new LogStream() {
             @Override
             public Optional<LogFrame> next() {
-                return Optional.empty();
+                return unread.getAndSet(Optional.empty())
+                        .map(line -> new LogFrame(1, false, Bytes.of(line.getBytes(StandardCharsets.UTF_8))));
             }
 
             @Override

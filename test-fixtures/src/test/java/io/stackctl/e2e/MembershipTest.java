@@ -221,7 +221,7 @@ class MembershipTest {
                 .toList();
     }
 
-    private static void end(LocalDaemon daemon, Trust trust) throws Exception {
+    static void end(LocalDaemon daemon, Trust trust) throws Exception {
         var files = new CertificateFiles(daemon.data().resolve("certificates"));
         var subject = files.read().orElseThrow().certificate().subject();
         var request = SigningRequest.create();

@@ -121,8 +121,27 @@ public final class WebhookService extends WebhooksGrpc.WebhooksImplBase {
                                 + failure.get().reason())
                         .asException();
             }
+            if (!withoutStaleError(webhook).equals(webhook)) {
+                Replies.await(loop.submit(new WebhookRequests.UpdateQueue(
+                        new RequestId(new RandomIds().next()), name, (stored, _) -> withoutStaleError(stored))));
+            }
             return TestWebhookReply.getDefaultInstance();
         });
+    }
+
+    /** After a notification was dropped, no retry will clear its error. */
+    private static Webhook withoutStaleError(Webhook webhook) {
+        if (!webhook.queue().isEmpty()) {
+            return webhook;
+        }
+        Webhook.Deliveries last = webhook.deliveries();
+        return new Webhook(
+                webhook.name(),
+                webhook.type(),
+                webhook.sealedUrl(),
+                webhook.openProblems(),
+                webhook.queue(),
+                new Webhook.Deliveries(last.lastAttempt(), "", 0, last.dropped()));
     }
 
     private static String noSuchWebhook(String name) {

@@ -160,10 +160,16 @@ public final class NodeRequests {
                 return refused(
                         RequestError.Kind.CONFLICT,
                         "node " + target.id() + " is a cluster manager and is a member of the raft cluster. It must be"
-                                + " demoted to worker before removal");
+                                + " demoted to worker before removal: stackctl node demote " + target.id());
             }
             if (target.status().state() == Node.State.READY && !force) {
-                return refused(RequestError.Kind.CONFLICT, "node " + target.id() + " is not down and can't be removed");
+                return refused(
+                        RequestError.Kind.CONFLICT,
+                        "node " + target.id()
+                                + " is not down and can't be removed; move its tasks with `stackctl node update --availability drain --wait "
+                                + target.id()
+                                + "`, run `stackctl swarm leave` on it, and try again. To stop its tasks and remove it now, run `stackctl node rm --force "
+                                + target.id() + "`");
             }
             var settings = state.settings()
                     .withRemovedNode(target.id(), context.now().plus(blockDuration(state, target)), context.now());

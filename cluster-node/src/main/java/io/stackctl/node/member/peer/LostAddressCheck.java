@@ -54,11 +54,11 @@ public final class LostAddressCheck {
         try {
             var advertised = identity.address().host();
             if (Ipv4Address.parse(advertised).isPresent() && isLost(advertised)) {
-                return Optional.of(message(advertised, "advertised", "--advertise-addr"));
+                return Optional.of(message(advertised, "advertised", "stackctl swarm update --advertise-addr ADDRESS"));
             }
             var dataPath = identity.dataPath();
             return Ipv4Address.parse(dataPath).isPresent() && !interfaces.hasAddress(dataPath)
-                    ? Optional.of(message(dataPath, "data path", "--data-path-addr"))
+                    ? Optional.of(message(dataPath, "data path", "stackctl swarm update --data-path-addr ADDRESS"))
                     : Optional.empty();
         } catch (IOException unknown) {
             return Optional.empty();
@@ -75,8 +75,8 @@ public final class LostAddressCheck {
         return seen && !present;
     }
 
-    private static String message(String address, String kind, String flag) {
-        return "the host no longer has its %s address %s, so other nodes cannot reach it; restore the address, or run on that host: stackctl swarm update %s ADDRESS"
-                .formatted(kind, address, flag);
+    private static String message(String address, String kind, String command) {
+        return "the host no longer has its %s address %s, so other nodes cannot reach it; restore the address, or run on that host: %s"
+                .formatted(kind, address, command);
     }
 }

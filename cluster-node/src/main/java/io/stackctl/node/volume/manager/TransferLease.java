@@ -12,6 +12,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.schedule.Constraints;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.volume.VolumeReasons;
@@ -158,7 +159,8 @@ final class TransferLease implements AbortCheck, AutoCloseable {
         if (node.filter(known -> known.availability() != Node.Availability.ACTIVE)
                 .isPresent()) {
             client.warn("node " + hostname + " is not active; no task starts there until you run"
-                    + " `stackctl node update --availability active " + hostname + "`");
+                    + " `stackctl node update --availability active " + VolumeRemedies.nodeArgument(state, target)
+                    + "`");
             servicesToRestart.clear();
         }
     }

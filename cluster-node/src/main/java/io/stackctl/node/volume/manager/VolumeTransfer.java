@@ -2,10 +2,14 @@ package io.stackctl.node.volume.manager;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
@@ -23,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Copies volumes to a node, from another node or from the client. It stops the tasks, copies and verifies the data,
@@ -45,12 +50,17 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
             useExisting(request, Optional.empty(), to, List.of(name));
             return;
         }
-        var from = lookup.require(request.getFrom(), "--from");
+        var from = source(request, lookup);
+        if (request.getFrom().isEmpty() && canRecord(state, name)) {
+            recordLocation(name, from);
+            state = publisher.state();
+            lookup = new VolumeLookup(state, nodes, name);
+        }
         var source = VolumeReasons.name(state, from);
         if (!lookup.currentNodes().contains(from)) {
-            throw Refusals.refused(
-                    "the copy of volume " + name + " on node " + source + " is not the current one; make it"
-                            + " current with `stackctl volume move --use-existing " + name + " " + source + "`");
+            throw Refusals.refused("the copy of volume " + name + " on node " + source
+                    + " is not the current one; make it" + " current with `stackctl volume move --use-existing " + name
+                    + " " + VolumeRemedies.nodeArgument(state, from) + "`");
         }
         if (from.equals(to)) {
             client.reportCommitted("Volume " + name + " is already on node " + source);
@@ -69,6 +79,41 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
             useExisting(request, Optional.of(from), to, volumes);
         } else {
             copy(request, from, to, volumes);
+        }
+    }
+
+    /** Of several copies, {@code --use-existing} replaces the one that has disappeared. */
+    private static NodeId source(MoveVolumeRequest request, VolumeLookup lookup) throws StatusException {
+        if (request.getUseExisting() && request.getFrom().isEmpty()) {
+            var waiting = VolumeOperations.nodesWaitingFor(lookup.state(), lookup.volume());
+            if (waiting.size() == 1 && lookup.currentNodes().containsAll(waiting)) {
+                return waiting.first();
+            }
+        }
+        return lookup.require(request.getFrom(), "--from");
+    }
+
+    /** A volume that was created outside the cluster has no record while the deploy that needs it is refused. */
+    private static boolean canRecord(ClusterState state, String name) {
+        return state.settings().locatesVolumes()
+                && state.volumes().size() < Limits.VOLUMES
+                && !state.volumes().contains(name)
+                && VolumeUsers.of(state).of(name).isEmpty();
+    }
+
+    private void recordLocation(String name, NodeId node) throws StatusException, InterruptedException {
+        var located = new Change.PutVolume(LocalVolume.named(name).with(node, LocalVolume.Copy.CURRENT));
+        var revision = new ChangeVolumes(
+                        "record the location of volume " + name,
+                        (state, _) -> new VolumeOperations.Outcome.Accepted(
+                                canRecord(state, name) ? List.of(located) : List.of()))
+                .apply(loop);
+        long deadline = System.nanoTime() + VolumeLimits.NODE_TIMEOUT.toNanos();
+        while (publisher.state().revision().compareTo(revision) < 0) {
+            if (System.nanoTime() - deadline > 0) {
+                throw Refusals.refused("the cluster did not respond in time");
+            }
+            TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL_INTERVAL.toNanos());
         }
     }
 
@@ -155,7 +200,8 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
             activate(writers, lease);
             lease.commit(
                     "Moved " + String.join(", ", volumes) + " to node " + target.hostname()
-                            + ". The old copy stays until you" + " run: stackctl volume rm --node " + source.hostname()
+                            + ". The old copy stays until you" + " run: stackctl volume rm --node "
+                            + VolumeRemedies.nodeArgument(state, from)
                             + " " + String.join(" ", volumes),
                     request.getDetach());
         } finally {

@@ -47,7 +47,7 @@ public final class RemoveContextsCommand implements Callable<Integer> {
             certificate.ifPresent(clientCertificate ->
                     context.printNotice("The local copy of client certificate " + clientCertificate.id()
                             + " was deleted, but the certificate is valid until " + clientCertificate.expires()
-                            + "; revoke it with stackctl swarm client rm."));
+                            + "; revoke it with stackctl swarm client rm " + clientCertificate.id()));
             if (inUse) {
                 contexts.use(NamedContexts.DEFAULT);
             }

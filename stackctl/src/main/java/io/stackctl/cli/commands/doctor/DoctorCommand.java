@@ -178,7 +178,11 @@ public final class DoctorCommand implements Callable<Integer> {
                     Finding.fail("cluster", "this manager is locked and starts no tasks", "stackctl swarm unlock"));
         }
         if (!status.active() && !reply.getProblem().isEmpty()) {
-            return List.of(Finding.warn("cluster", reply.getProblem(), "stackctl swarm leave, then swarm join"));
+            // Leaving is wrong for a suspended node that is the original, so only the daemon names commands.
+            return List.of(Finding.warn(
+                    "cluster",
+                    reply.getProblem(),
+                    "follow the advice in this finding, or correct the cause that it names"));
         }
         if (!status.active()) {
             return List.of(

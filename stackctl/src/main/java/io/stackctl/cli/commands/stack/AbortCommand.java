@@ -92,7 +92,8 @@ public final class AbortCommand implements Callable<Integer> {
             case ROLLING, PAUSED -> revision;
             case SETTLED, FAILED, SUPERSEDED ->
                 throw CommandException.error("nothing to abort: revision " + revision.number() + " of " + stack.name()
-                        + " has already finished; to undo it, run: stackctl rollback " + stack.name());
+                        + " has already finished; to undo it, run: "
+                        + (revision.number() > 1 ? "stackctl rollback " : "stackctl rm ") + stack.name());
         };
     }
 }

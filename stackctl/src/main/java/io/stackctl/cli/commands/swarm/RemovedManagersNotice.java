@@ -12,8 +12,8 @@ final class RemovedManagersNotice {
             return;
         }
         context.printNotice("Removed from the cluster: " + String.join(", ", names)
-                + ". These nodes still consider themselves managers. Run \"stackctl swarm leave --force\" on "
-                + "each of them, before its daemon starts again or immediately if it is running, and then join "
-                + "it again.");
+                + ". These nodes still consider themselves managers. On each of them, empty the data directory "
+                + "(/var/lib/stackctl by default) before its daemon starts again, or run \"stackctl swarm leave --force\" "
+                + "immediately if the daemon is running. Then join it again.");
     }
 }

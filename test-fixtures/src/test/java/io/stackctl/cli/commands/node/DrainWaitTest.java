@@ -3,6 +3,7 @@ package io.stackctl.cli.commands.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.ProcessRun;
+import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.node.agent.ProcessCluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -51,6 +52,9 @@ class DrainWaitTest {
         assertThat(drained.code()).as(drained.err()).isEqualTo(5);
         assertThat(drained.err())
                 .contains("timeout after 1s: " + node() + " is still running web (2); the cluster continues");
+        assertThat(ProcessRun.of(cluster, PrintedCommand.in(drained.err(), "node ps"))
+                        .out())
+                .contains("web.1", "web.2");
     }
 
     @Test

@@ -1,0 +1,159 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.node.LoopbackIssuer;
+import io.stackctl.fixtures.node.WebhookReceiver;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the advice about client certificates, contexts, roles and CI logins. */
+@Tag("cluster")
+class AccessRemediesTest {
+    private static RemedyHost manager;
+
+    /** Has no cluster of its own, and reaches the manager over TCP. */
+    private RemedyHost client;
+
+    private final String name = "c" + UUID.randomUUID();
+
+    @BeforeAll
+    static void start(@TempDir Path root) throws IOException {
+        manager = new RemedyHost(root, "a");
+        manager.init();
+    }
+
+    @AfterAll
+    static void stop() {
+        Stream.ofNullable(manager).forEach(RemedyHost::close);
+    }
+
+    @BeforeEach
+    void connect(@TempDir Path root) throws IOException {
+        client = new RemedyHost(root, "b");
+        client.close();
+        client.environment.put("STACKCTL_HOST", "tcp://" + manager.daemon.address());
+    }
+
+    /** Makes the client use a new certificate file, which does not exist yet. */
+    private String nextCertificate() {
+        String file = client.path(UUID.randomUUID() + ".pem");
+        client.environment.put("STACKCTL_CERTIFICATE", file);
+        return file;
+    }
+
+    private void replaceCertificate(String problem) {
+        String refusal = client.refused("node ls");
+        assertThat(refusal).contains(problem);
+        manager.follow(refusal, "swarm client create", name, "-o " + nextCertificate());
+        client.good("node ls");
+    }
+
+    private String createContext() {
+        return "context create prod --host tcp://" + manager.daemon.address() + " --certificate-from "
+                + manager.daemon.host();
+    }
+
+    @Test
+    void aMissingRevokedDamagedOrOutdatedCertificateIsReplaced() throws IOException {
+        replaceCertificate("requires a client certificate");
+        manager.good("swarm client rm " + name);
+        replaceCertificate("was revoked");
+        Files.writeString(Path.of(nextCertificate()), manager.good("swarm ca"));
+        replaceCertificate("is not a client certificate");
+
+        manager.good(createContext());
+        String rotated = client.good("swarm ca --rotate");
+        replaceCertificate("was rotated");
+        manager.refused("--context prod node ls");
+        manager.follow(rotated, "context update", "NAME -> prod", "ssh://root@MANAGER -> " + manager.daemon.host());
+        manager.good("--context prod node ls");
+    }
+
+    @Test
+    void aRoleIsRaised() {
+        manager.good("swarm client create --role view " + name + " -o " + nextCertificate());
+        assertThat(manager.consult(client.await("doctor", "not checked"), "doctor"))
+                .contains("managers")
+                .doesNotContain("not checked");
+
+        manager.follow(client.refused("network create edge"), "swarm client update", "--role admin", name);
+        client.good("network create edge");
+
+        manager.good("swarm client rm " + name);
+        assertThat(manager.consult(client.await("doctor", "not an outage"), "doctor"))
+                .contains("managers")
+                .doesNotContain("refused");
+    }
+
+    @Test
+    void contextsAreListedAndTheCertificateOfARemovedOneIsRevoked() throws IOException {
+        client.good(createContext());
+        assertThat(client.follow(client.refused("context use prd"), "context ls"))
+                .contains("prod");
+        Path copy = Files.copy(Path.of(client.path("config/contexts/prod.pem")), Path.of(client.path("copy.pem")));
+
+        manager.follow(client.good("context rm prod"), "swarm client rm");
+
+        assertThat(client.refused("--certificate " + copy + " node ls")).contains("was revoked");
+    }
+
+    @Test
+    void aCiJobIsLetIn() throws Exception {
+        try (var issuer = new LoopbackIssuer()) {
+            String login = "swarm trust login";
+            String rule =
+                    "hub --provider github --role deploy --stack shop --issuer " + issuer.url() + " --repository-id ";
+            client.environment.putAll(issuer.githubRunner(Map.of()));
+            nextCertificate();
+            for (String wrong : List.of("abc", "sha256:" + "0".repeat(64))) {
+                client.environment.put("STACKCTL_CA_DIGEST", wrong);
+                client.environment.put("STACKCTL_CA_DIGEST", manager.follow(client.refused(login), "swarm ca"));
+                assertThat(client.refused(login)).contains("no rule trusts");
+            }
+            manager.follow(client.refused(login), "swarm trust add", rule + 4343);
+            assertThat(manager.follow(client.refused(login), "swarm trust ls")).contains("4343");
+            manager.unblock("swarm trust add " + rule + 42, "swarm trust rm");
+            client.good(login);
+
+            String finding = manager.await("doctor", "trust rule hub")
+                    .lines()
+                    .findFirst()
+                    .orElseThrow();
+            manager.follow(finding, "swarm trust rm");
+            manager.good("swarm trust add " + rule + "42 "
+                    + finding.substring(finding.lastIndexOf("--ref")).strip());
+            assertThat(manager.output("doctor")).doesNotContain("trust rule hub");
+            nextCertificate();
+            client.good(login);
+        }
+    }
+
+    @Test
+    void roomIsMadeAtTheLimits(@TempDir Path root) throws Exception {
+        try (var full = new RemedyHost(root, "c");
+                var receiver = new WebhookReceiver();
+                var issuer = new LoopbackIssuer()) {
+            full.init();
+            full.unblock(full.fill("notify add n# " + full.write("url", receiver.url())), "notify rm", "n0");
+            full.unblock(
+                    full.fill("swarm trust add n# --provider github --role view --repository-id 42 --issuer "
+                            + issuer.url()),
+                    "swarm trust rm",
+                    "n0");
+            full.unblock(full.fill("context create n# --host " + full.daemon.host()), "context rm", "n0");
+            full.unblock(full.fill("swarm client create n# -o " + full.path("n#.pem")), "swarm client rm", "n0");
+        }
+    }
+}
