@@ -7,6 +7,7 @@ import io.stackctl.cluster.LocalVolume.Restore;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
@@ -79,7 +80,9 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                 var hostname = VolumeReasons.name(saved, copy.node());
                 if (VolumeCopy.volume(saved, copy.name()).isOn(copy.node()) && !users.isGlobal(copy.name())) {
                     warnings.add("volume " + copy.name() + " was on node " + hostname
-                            + " and has no backup; its tasks wait until you " + VolumeReasons.lost(copy.name()));
+                            + " and has no backup; its tasks wait until you "
+                            + VolumeRemedies.ofRemovedNode(saved, copy.name(), copy.node())
+                                    .forget());
                 } else {
                     var hold = PlannedRestore.withoutBackup(saved, copy).restore();
                     restores.put(copy, hold);

@@ -8,6 +8,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.LocalVolume.Restore;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
@@ -321,10 +322,17 @@ public final class RestorePlanner {
                 String problem = "volume " + other.name() + " must be on the same node as " + planned.volume()
                         + ", but is not restored; ";
                 if (sourceCopyExists) {
-                    throw new RestoreRefusal(
-                            problem + "restore without --node, and then " + VolumeReasons.move(planned.volume()));
+                    throw new RestoreRefusal(problem + "restore without --node, and then "
+                            + VolumeRemedies.of(
+                                            state,
+                                            planned.volume(),
+                                            planned.restore().from())
+                                    .move());
                 }
-                warnings.add(problem + "its tasks wait until you " + VolumeReasons.lost(other.name()));
+                warnings.add(problem + "its tasks wait until you "
+                        + VolumeRemedies.of(
+                                        state, other.name(), planned.restore().from())
+                                .forget());
             }
         }
     }

@@ -59,7 +59,7 @@ public final class VolumeProblems {
         String message = "the restore of volume " + volume + " from node " + hostname + " is waiting: "
                 + (error.isEmpty() ? "it has no backup" : error);
         String repair = noBackup ? "" : "correct the cause, and the restore continues; ";
-        var remedy = Remedy.run(repair + "to start without the data, run", "backup", "restore", "--cancel", volume);
+        var remedy = Remedy.run(repair + "to give up the restore, run", "backup", "restore", "--cancel", volume);
         return new Problem(ProblemKind.RESTORE_STALLED, id, Problem.Severity.CRITICAL, volume, stack, message, remedy);
     }
 

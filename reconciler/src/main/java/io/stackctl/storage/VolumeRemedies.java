@@ -22,6 +22,11 @@ public record VolumeRemedies(String volume, Optional<String> node) {
         return ofAny(state, volume, List.of(node));
     }
 
+    /** For a node that {@code saved} has, but the restored cluster knows only by its ID. */
+    public static VolumeRemedies ofRemovedNode(ClusterState saved, String volume, NodeId node) {
+        return new VolumeRemedies(volume, of(saved, volume, node).node().map(_ -> node.value()));
+    }
+
     /** With several candidates, the commands have a placeholder for the user's choice. */
     public static VolumeRemedies ofAny(ClusterState state, String volume, Collection<NodeId> candidates) {
         int copies =

@@ -36,6 +36,12 @@ class RecommendedCommandsTest {
             "secret",
             "DiscardedVolumes.java:quoted(live.name() + \":\" + path.getKey())",
             "db:/data",
+            "StackInput.java:name",
+            "web",
+            "RecoveryPlan.java:snapshot.shortId()",
+            "12345678",
+            "RollbackText.java:id",
+            "12345678",
             "SwarmCalls.java:command",
             "init");
 

@@ -58,6 +58,11 @@ final class DirectoryVolumes implements EngineVolumes {
     }
 
     @Override
+    public List<MountingContainer> bindingContainers(String path) {
+        return List.of();
+    }
+
+    @Override
     public String directory() {
         return root.toString();
     }

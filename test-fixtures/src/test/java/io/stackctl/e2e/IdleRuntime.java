@@ -181,6 +181,12 @@ public final class IdleRuntime implements ContainerRuntime {
         become(container, Condition.EXITED);
     }
 
+    /** These containers write nothing, so there is nothing to pause. */
+    @Override
+    public Pause pause(List<String> paused, Duration limit) {
+        return () -> {};
+    }
+
     @Override
     public void unpause(String container) {
         throw new AssertionError("this engine never pauses containers");

@@ -285,4 +285,23 @@ class NodeRemediesTest {
         MembershipTest.end(node.daemon, trust);
         node.daemon.start();
     }
+
+    @Test
+    void aDockerClientIsSentToStackctlAndADeadWorkerIsRemoved() throws IOException {
+        a.follow(dockerRefusal(a, "/swarm/init"), "swarm init", a.addresses());
+        rejoin(b, dockerRefusal(b, "/swarm/join"));
+        b.good("swarm leave");
+
+        a.follow(a.await(DOCTOR, "node rm"), "node rm");
+
+        a.daemon.awaitNodes("{{.Status}}", "Ready");
+    }
+
+    private static String dockerRefusal(RemedyHost node, String path) throws IOException {
+        var socket = new ApiSocket(Path.of(node.path("run/docker.sock")));
+        return socket.post(path, ApiSocket.JSON.createObjectNode())
+                .body()
+                .path("message")
+                .asString();
+    }
 }

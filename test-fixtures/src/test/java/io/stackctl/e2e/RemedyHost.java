@@ -167,6 +167,11 @@ final class RemedyHost implements AutoCloseable {
         }
     }
 
+    void awaitAbsent(String line, String text) {
+        Await.until(
+                line + " no longer prints " + text, LIMIT, () -> !output(line).contains(text));
+    }
+
     List<ContainerDefinition> containers(String service) {
         return daemon.engine().running().stream()
                 .filter(container -> container.spec().name().equals(service))

@@ -53,6 +53,7 @@ class StackRemediesTest {
 
     @AfterEach
     void remove() {
+        host.environment.remove("COMPOSE_PROJECT_NAME");
         host.good("rm --detach " + stack);
     }
 
@@ -148,9 +149,13 @@ class StackRemediesTest {
         host.good(web(hanging) + " --detach");
         host.follow(host.refused("promote " + stack), "abort");
         host.good(release("app:1"));
+        Await.until(
+                "the command has stopped",
+                LocalDaemon.LIMIT,
+                () -> host.containers(web + "-pre-deploy").isEmpty());
         host.good("stop " + stack);
 
-        host.follow(host.good("ps " + stack), "start");
+        host.follow(host.await("ps " + stack, "is stopped"), "start");
         assertRuns("app:1");
     }
 
@@ -406,12 +411,33 @@ class StackRemediesTest {
 
     @Test
     void aServiceOfAProjectIsDeployedAlone() throws IOException {
-        String file = "services: {%s: {<<: *app, volumes: [data:/data]}}\nvolumes: {data: {}}";
-        host.deployment(stack, file.formatted("web"));
+        String file = """
+                services:
+                  web: {<<: *app, volumes: [data:/data], profiles: [%s]}
+                  db: {<<: *app, volumes: [data:/data], profiles: [%s]}
+                volumes: {data: {}}
+                """;
+        host.deployment(stack, file.formatted("", "inactive"));
         host.follow(host.refused("deploy --project web"), "deploy --project --service", "--resolve-image never");
         assertThat(host.containers(web)).hasSize(1);
 
-        host.unblock(host.deployment(stack, file.formatted("db")) + " --project --service db", "service rm");
+        host.unblock(host.deployment(stack, file.formatted("inactive", "")) + " --project --service db", "service rm");
         assertThat(host.containers(stack + "_db")).hasSize(1);
+
+        String ambiguous = host.refused("deploy --project db");
+        host.environment.put("COMPOSE_PROJECT_NAME", "db");
+        host.follow(
+                ambiguous.substring(ambiguous.indexOf("COMPOSE_PROJECT_NAME=db")), "deploy", "--resolve-image never");
+        assertThat(host.containers("db_db")).hasSize(1);
+        host.good("rm db");
+    }
+
+    @Test
+    void doctorLeadsToTheCauseOfAFailedTask() throws IOException {
+        host.good(web(
+                        "image: unstartable, deploy: {update_config: {failure_action: continue}, restart_policy: {condition: none}}")
+                + " --detach");
+        assertThat(host.follow(host.await("doctor", "--no-trunc " + web), "service ps"))
+                .contains("no such entrypoint");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.FreePorts;
+import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
@@ -224,5 +225,37 @@ class SwarmImportTest {
         assertThat(failed.errors()).contains("once: rolling back to the old stack");
         assertThat(host.query("ls", "--format", "{{.Name}}").output()).isEmpty();
         assertThat(there("once_job")).endsWith("/1");
+    }
+
+    @Test
+    @Tag("cluster")
+    void whatBlocksAnImportIsResolvedAsItsMessagesAdvise() throws Exception {
+        String key = Files.writeString(directory.resolve("key"), "value").toString();
+        String service =
+                "version: '3.8'\nservices: {db: {image: '%s', stop_grace_period: 1s, deploy: {replicas: %d, update_config: {monitor: 1s}}%s}}\n";
+        deployThere(
+                "shop",
+                service.formatted(TestImages.IDLE, 1, ", secrets: [key]")
+                        + "secrets: {key: {file: key, template_driver: golang}}");
+        swarm.docker("service", "create", "-d", "--no-resolve-image", "--replicas=0", "--name=alone", TestImages.IDLE);
+        follow(importing(), "secret create", "shop_key " + key);
+        follow(importing(), "service create", "--no-resolve-image --replicas=0 --name=alone " + TestImages.IDLE);
+
+        String namesake = host.write("namesake.yml", service.formatted(TestImages.IDLE, 0, ""))
+                .toString();
+        assertThat(host.query("deploy", "--resolve-image", "never", "-c", namesake, "shop")
+                        .code())
+                .isZero();
+        follow(importing("--deploy", "shop"), "rm");
+
+        assertThat(importing("--deploy", "shop").all()).startsWith("exit code 0");
+        assertThat(host.query("service", "ls", "--format", "{{.Name}}").output().lines())
+                .contains("alone", "shop_db");
+    }
+
+    private void follow(Installation.Ended advice, String prefix, String... completions) {
+        assertThat(host.query(PrintedCommand.in(advice.all(), prefix, completions))
+                        .all())
+                .startsWith("exit code 0");
     }
 }

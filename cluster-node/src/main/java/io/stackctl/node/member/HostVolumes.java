@@ -10,6 +10,7 @@ import io.stackctl.node.control.request.RestoredState;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.member.ClusterRestore.RestoreResult;
 import io.stackctl.node.volume.manager.VolumeListing;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import java.io.IOException;
@@ -98,7 +99,11 @@ final class HostVolumes {
             warnings.add(location + ", which has to reconnect");
         } else {
             warnings.add(location + ", which has to join again"
-                    + (recorded.isOn(copy.node()) ? "; " + VolumeReasons.removed(name) : ""));
+                    + (recorded.isOn(copy.node())
+                            ? "; "
+                                    + VolumeRemedies.ofRemovedNode(saved, name, copy.node())
+                                            .reclaimOrForget()
+                            : ""));
         }
     }
 

@@ -44,7 +44,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 .toList();
         if (candidates.stream().noneMatch(job -> job.source().kind() == Kind.CLUSTER)) {
             throw Refusals.refused(
-                    "the backup repository is read-only; change that with `stackctl backup repository update`");
+                    "the backup repository is read-only; change that with `stackctl backup repository update --read-write REPOSITORY`");
         }
         var jobs = new ArrayList<BackupJob>();
         for (var job : candidates) {

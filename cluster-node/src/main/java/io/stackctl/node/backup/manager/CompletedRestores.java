@@ -4,6 +4,7 @@ import io.stackctl.backup.PlannedRestore;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.RestoredCopyMessage;
 import java.util.ArrayList;
@@ -47,12 +48,13 @@ final class CompletedRestores {
             if (kept.startsWith("/")) {
                 lines.add("The previous data is kept in " + kept + " until you delete it");
             } else if (!kept.isEmpty()) {
-                keptVolumes.computeIfAbsent(hostname, _ -> new ArrayList<>()).add(kept);
+                String node = VolumeRemedies.nodeArgument(state, new NodeId(copy.getNodeId()));
+                keptVolumes.computeIfAbsent(node, _ -> new ArrayList<>()).add(kept);
             }
         }
         keptVolumes.forEach(
-                (hostname, volumes) -> lines.add("The previous data is kept until you run: stackctl volume rm --node "
-                        + hostname + " " + String.join(" ", volumes)));
+                (node, volumes) -> lines.add("The previous data is kept until you run: stackctl volume rm --node "
+                        + node + " " + String.join(" ", volumes)));
         return lines;
     }
 }

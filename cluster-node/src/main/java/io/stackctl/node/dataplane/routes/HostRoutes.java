@@ -120,7 +120,7 @@ public final class HostRoutes {
                         policy,
                         Tunnels.TRANSIT,
                         "the routing mesh",
-                        "choose another range with stackctl swarm update --data-path-range"));
+                        "choose another range with stackctl swarm update --data-path-range RANGE"));
     }
 
     private static Optional<String> conflict(RoutingPolicy policy, String device, String name, String remedy) {

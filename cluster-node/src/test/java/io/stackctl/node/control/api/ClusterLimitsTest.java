@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -12,6 +13,7 @@ import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.JoinNode;
+import io.stackctl.node.control.request.NodeRequests;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.NewService;
@@ -53,5 +55,12 @@ class ClusterLimitsTest {
                         Request.Planned.Refused.class,
                         refused -> assertThat(refused.refusal().message())
                                 .contains("limit of 2500 nodes", "stackctl node rm"));
+
+        var context = new Request.Context(Instant.EPOCH, new RandomIds());
+        Node worker = FULL.nodes().values().findFirst().orElseThrow().with(Node.Role.WORKER, Instant.EPOCH);
+        var removal = (Request.Planned.Accepted<String>)
+                new NodeRequests.Remove(new RequestId("rm"), worker.id().value(), true)
+                        .plan(FULL.with(new Change.PutNode(worker)), context);
+        assertThat(join.plan(FULL.with(removal.changes()), context)).isInstanceOf(Request.Planned.Accepted.class);
     }
 }

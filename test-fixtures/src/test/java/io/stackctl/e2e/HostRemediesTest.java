@@ -1,0 +1,135 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.CliRun;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.PrintedCommand;
+import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the advice that needs real hosts: about firewalls, routes, addresses, and files in containers. */
+@Tag("cluster")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class HostRemediesTest {
+    private LabCluster cluster;
+    private Member manager;
+    private Member worker;
+
+    @BeforeAll
+    void start() {
+        cluster = LabCluster.found(1, 1);
+        manager = cluster.member(1);
+        worker = cluster.member(2);
+        cluster.deployed(manager, "demo", """
+                services:
+                  web: {image: '%s', ports: ['8080:80'], stop_grace_period: 1ms, deploy: {mode: global, update_config: {monitor: 1ms}}}
+                """.formatted(TestImages.ECHO));
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.keepLogs("host-remedies");
+        cluster.close();
+    }
+
+    /** Waits until the report recommends the command, runs it on the host, and waits until the advice is gone. */
+    private static void follow(Supplier<CliRun> report, Member host, String prefix, String... completions) {
+        String advice = Await.value(
+                prefix + " is recommended",
+                LabCluster.LIMIT,
+                () -> Optional.of(report.get().all()).filter(text -> text.contains(prefix)));
+        host.good(PrintedCommand.in(advice, prefix, completions));
+        Await.until(
+                prefix + " is no longer recommended",
+                LabCluster.LIMIT,
+                () -> !report.get().all().contains(prefix));
+    }
+
+    @Test
+    void publishedPortsFollowTheHostsFirewall() {
+        Supplier<CliRun> doctor = () -> manager.run("doctor");
+        worker.host().run("""
+                iptables -w -A INPUT -m state --state ESTABLISHED -j ACCEPT
+                iptables -w -A INPUT -p tcp --dport 2377 -j ACCEPT
+                iptables -w -P INPUT DROP
+                """);
+        try {
+            follow(doctor, worker, "swarm update --published-ports proxy");
+        } finally {
+            worker.host().run("iptables -w -P INPUT ACCEPT");
+        }
+        follow(doctor, worker, "swarm update --published-ports nftables");
+    }
+
+    @Test
+    void theRoutingMeshMakesWayForAVpn() {
+        worker.host().setNetwork("""
+                ip link add vpn0 type veth peer name vpn1; ip link set vpn0 up; ip link set vpn1 up
+                ip route add 198.19.0.0/16 dev vpn0 table 52; ip rule add priority 5270 lookup 52
+                """);
+        Await.until(
+                "the node reports the route",
+                LabCluster.LIMIT,
+                () -> manager.run("node", "ls").all().contains("--data-path-range RANGE"));
+
+        follow(() -> manager.run("doctor"), manager, "swarm update --data-path-range", "RANGE -> 198.18.0.0/16");
+    }
+
+    @Test
+    void aLostDataPathAddressIsReplaced() {
+        worker.host()
+                .setNetwork(
+                        "ip link add data0 type veth peer name data1; ip link set data0 up; ip link set data1 up; ip address add 10.250.0.2/24 dev data0");
+        worker.good("swarm", "update", "--data-path-addr", "10.250.0.2");
+        worker.host().setNetwork("ip link delete data0");
+
+        follow(
+                () -> worker.run("info"),
+                worker,
+                "swarm update --data-path-addr",
+                "ADDRESS -> " + worker.host().address());
+    }
+
+    @Test
+    void filesThatADeployWouldDiscardAreCopiedOut(@TempDir Path project) throws IOException {
+        Files.writeString(Files.createDirectory(project.resolve("pages")).resolve("start"), "start");
+        String upload = "{type: bind, source: ./pages, target: /pages, x-bind: upload}";
+        assertThat(SoakCluster.cli(manager, command("deploy --project", project, upload, ""))
+                        .all())
+                .startsWith("exit code 0");
+        manager.good("exec", "wiki_app.2", "sh", "-c", "echo written > /pages/own");
+
+        String plan = SoakCluster.cli(manager, command("diff --project", project, "./pages:/pages", ""))
+                .all();
+        manager.good(PrintedCommand.in(plan, "cp", "SLOT -> 2", "DIRECTORY -> " + project.resolve("saved")));
+        assertThat(project.resolve("saved/own")).hasContent("written");
+
+        manager.good("rm", "wiki");
+        manager.good(command("deploy", project, "/store", ""));
+        manager.good("exec", "wiki_app", "sh", "-c", "echo rows > /store/rows");
+        plan = manager.run(command("diff", project, "/store", "environment: [RELEASE=2]"))
+                .all();
+        manager.good(PrintedCommand.in(plan, "cp", "/store . -> /store " + project));
+        assertThat(project.resolve("store/rows")).hasContent("rows");
+    }
+
+    private static String[] command(String verb, Path project, String mount, String settings) throws IOException {
+        Path file = Files.writeString(project.resolve("compose.yml"), """
+                services:
+                  app: {image: '%s', network_mode: none, stop_grace_period: 1ms, x-drain: 0s, volumes: [%s],
+                    deploy: {replicas: 2, update_config: {monitor: 1ms}}, %s}
+                """.formatted(TestImages.IDLE, mount, settings));
+        return (verb + " --resolve-image never -c " + file + " wiki").split(" ", -1);
+    }
+}
