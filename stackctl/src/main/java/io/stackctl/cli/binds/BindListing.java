@@ -16,13 +16,15 @@ final class BindListing {
 
     /** {@code replacesWritableCopies} is true if each current task has its own writable copy of the uploaded files. */
     static String line(String service, Mount mount, Resolved bind, BindNames names, boolean replacesWritableCopies) {
+        String remedy = bind.source().origin() == BindSource.Origin.ABSOLUTE ? "" : " (`x-bind: sync` keeps writes)";
         var text = switch (bind.outcome()) {
             case Outcome.Upload(var tree) ->
                 upload(
                         tree,
                         mount.readOnly()
                                 ? ""
-                                : "; each task writes to its own copy, which is lost when the task is replaced (`x-bind: sync` keeps writes)");
+                                : "; each task writes to its own copy, which is lost when the task is replaced"
+                                        + remedy);
             case Outcome.Volume(var reason, var files) ->
                 bind.subpath().map(path -> path + " in ").orElse("") + "volume " + names.volume(bind.volumeRoot())
                         + " ("

@@ -2,6 +2,7 @@ package io.stackctl.cli.binds;
 
 import io.stackctl.cli.binds.BindSource.Origin;
 import io.stackctl.diagnostic.Diagnostics;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -127,7 +128,9 @@ final class BindResolver {
                 || (bound && (source.hasExplicitBindMode("upload") || source.hasExplicitBindMode("node")))) {
             return new Resolved(source, classifyNewPath(source), source);
         }
-        if (hasVolume(source) && deployed.isFileVolume(names.volume(source), source.path())) {
+        if (hasVolume(source)
+                && deployed.isFileVolume(names.volume(source))
+                        .orElseGet(() -> SingleFiles.looksLikeFile(source, bound))) {
             return new Resolved(
                     source, classifier.fileVolume(source, SingleFiles.ofExistingVolume(source, bound)), source);
         }
@@ -149,6 +152,10 @@ final class BindResolver {
     private Outcome classifyNewPath(BindSource source) throws BindProblem {
         boolean needsAnyNode = !hasOneTask.test(source) || deployed.hasWritableCopies(names.config(source));
         Optional<SingleFiles.Content> file = SingleFiles.ofNewPath(source, needsAnyNode);
+        boolean lacksUpload = Files.notExists(source.path()) && deployed.isUploaded(names.config(source));
+        if (file.isPresent() && lacksUpload && source.explicitBindMode().isEmpty()) {
+            return classifier.upload(source); // Fails, instead of replacing the uploaded file with an empty one.
+        }
         return file.isPresent() && deployed.supportsSync()
                 ? classifier.fileVolume(source, file.get())
                 : classifier.classify(source);

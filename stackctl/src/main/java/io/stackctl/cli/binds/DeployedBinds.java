@@ -5,8 +5,6 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.SourceLabel;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,17 +71,13 @@ public record DeployedBinds(
                 mount.name().equals(Optional.of(volume)) && mount.subpath().equals(Optional.of(subpath)));
     }
 
-    /** Whether the volume replaces a single file. If its labels are unknown, the local path decides. */
-    boolean isFileVolume(String volume, Path path) {
+    /** Whether the volume replaces a single file; empty if its labels are unknown. */
+    Optional<Boolean> isFileVolume(String volume) {
         Map<String, String> labels = mounts().filter(mount -> mount.name().equals(Optional.of(volume)))
                 .<Map<String, String>>map(MountSpec.Volume::labels)
                 .findFirst()
                 .orElse(volumes.getOrDefault(volume, Map.of()));
-        if (SourceLabel.of(labels).isPresent()) {
-            return labels.containsKey(SourceLabel.FILE_LABEL);
-        }
-        return Files.isRegularFile(path)
-                || (Files.notExists(path) && (SingleFiles.isState(path) || PathHints.isNamedLikeFile(path)));
+        return SourceLabel.of(labels).map(_ -> labels.containsKey(SourceLabel.FILE_LABEL));
     }
 
     /** Whether the config's files are written to a volume. */

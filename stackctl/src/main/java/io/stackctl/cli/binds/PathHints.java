@@ -31,6 +31,7 @@ final class PathHints {
             "PG_VERSION", "ibdata1", "aria_log_control", "WiredTiger", "dump.rdb", "appendonly.aof", "acme.json");
     private static final Pattern DATABASE = Pattern.compile(".*\\.(db|sqlite3?)");
     private static final String SQLITE = "SQLite format 3";
+    private static final int HEADER_BYTES = 4096;
 
     private PathHints() {}
 
@@ -81,6 +82,18 @@ final class PathHints {
         // initialized yet.
         try (var in = Files.newInputStream(file)) {
             return SQLITE.startsWith(new String(in.readNBytes(SQLITE.length()), StandardCharsets.US_ASCII));
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    /** Whether the file is a database of any format, such as BoltDB. Unlike a DNS zone file, it is not text. */
+    static boolean isBinaryDatabase(Path file) {
+        if (!isNamedLikeDatabase(file)) {
+            return false;
+        }
+        try (var in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(HEADER_BYTES), StandardCharsets.US_ASCII).indexOf(0) >= 0;
         } catch (IOException _) {
             return true;
         }

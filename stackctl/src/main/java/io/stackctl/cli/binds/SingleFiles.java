@@ -53,7 +53,10 @@ final class SingleFiles {
                     "`" + source.name() + "` is a directory here, but an earlier deploy stored it as a file",
                     "replace the directory with a file, or give it another name");
         }
-        boolean isSent = source.origin() == Origin.PROJECT && Files.exists(source.path()) && !isState(source.path());
+        boolean isSent = source.origin() == Origin.PROJECT
+                && Files.exists(source.path())
+                && !isState(source.path())
+                && !PathHints.isBinaryDatabase(source.path());
         return source.explicitBindMode()
                 .flatMap(SingleFiles::explicit)
                 .orElse(isSent ? Content.LOCAL_FILE : Content.EMPTY);
@@ -79,13 +82,25 @@ final class SingleFiles {
     private static boolean isFile(BindSource source) {
         Path path = source.path();
         if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
-            boolean targetsAreFiles = source.mounts().stream()
-                    .allMatch(mount -> PathHints.name(Path.of(mount.target())).contains("."));
             return isState(path)
-                    && targetsAreFiles
+                    && targetsAreFiles(source)
                     && (source.isCreatedIfMissing() || source.hasExplicitBindMode("data"));
         }
         return Files.isRegularFile(path);
+    }
+
+    /** Guesses from the local path whether a volume with unknown labels replaces a file. */
+    static boolean looksLikeFile(BindSource source, boolean boundDirectly) {
+        Path path = source.path();
+        if (Files.exists(path)) {
+            return Files.isRegularFile(path);
+        }
+        return PathHints.isNamedLikeFile(path) || (isState(path) && (!boundDirectly || targetsAreFiles(source)));
+    }
+
+    private static boolean targetsAreFiles(BindSource source) {
+        return source.mounts().stream()
+                .allMatch(mount -> PathHints.name(Path.of(mount.target())).contains("."));
     }
 
     static boolean isState(Path path) {

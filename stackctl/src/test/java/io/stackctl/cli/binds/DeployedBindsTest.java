@@ -110,6 +110,36 @@ class DeployedBindsTest {
     }
 
     @Test
+    void aLocalDatabaseOfAnyFormatNeverReplacesTheVolumesButAZoneFileDoes() throws IOException {
+        deploy("./app.db:/app.db");
+        var first = last.stack();
+
+        project.write("app.db", "\0\0\0\0 pages of a key-value store");
+        assertThat(resolve("./app.db:/app.db").stack()).isEqualTo(first);
+
+        project.write("app.db", "www IN A 192.0.2.1");
+        assertThat(resolve("./app.db:/app.db").listing()).anyMatch(line -> line.contains("uploaded (1 file"));
+    }
+
+    @Test
+    void anUploadThatIsMissingHereDoesNotBecomeAnEmptyFile() throws IOException {
+        var zone = project.write("zone.db", "www IN A 192.0.2.1");
+        assertThat(deploy("./zone.db:/etc/zone.db")).isEmpty();
+
+        Files.delete(zone);
+        assertThat(resolve("./zone.db:/etc/zone.db").diagnostics().errors()).hasSize(1);
+    }
+
+    @Test
+    void aDirectoryNamedLikeADatabaseStaysOneWhenItsLabelsAreUnknown() throws IOException {
+        var mounts = deploy("./graph.db:/data");
+
+        services = List.of();
+        volumes.replaceAll((_, _) -> Map.of());
+        assertThat(deploy("./graph.db:/data")).isEqualTo(mounts);
+    }
+
+    @Test
     void aFileKeepsItsVolumeWhenItIsSharedMissingOrInsideAnotherBind() throws Exception {
         var file = project.write("app/state", "x");
         project.write("app/code", "x");
