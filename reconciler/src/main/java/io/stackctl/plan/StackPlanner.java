@@ -55,7 +55,7 @@ public final class StackPlanner {
                         new Refusal.PreDeployRuns(stack, release.revision().number()));
     }
 
-    private static Planned plan(PlanDraft draft, boolean recordsDrift) {
+    private static Planned plan(PlanDraft draft, boolean applies) {
         var busy = busy(draft.state(), draft.spec().name());
         if (busy.isPresent()) {
             return new Planned.Refused(List.of(busy.get()));
@@ -69,7 +69,7 @@ public final class StackPlanner {
         if (!draft.refusals.isEmpty()) {
             return new Planned.Refused(draft.refusals);
         }
-        var plan = buildPlan(draft, draft.state().with(draft.changes), recordsDrift);
+        var plan = buildPlan(draft, draft.state().with(draft.changes), applies);
         return draft.refusals.isEmpty() ? checkReviewed(plan, draft.options()) : new Planned.Refused(draft.refusals);
     }
 
@@ -80,22 +80,23 @@ public final class StackPlanner {
                 : new Planned.Refused(List.of(new Refusal.StalePlan(plan.stack(), reviewed.get(), plan.id())));
     }
 
-    private static StackPlan buildPlan(PlanDraft draft, ClusterState after, boolean recordsDrift) {
+    private static StackPlan buildPlan(PlanDraft draft, ClusterState after, boolean applies) {
         draft.steps.sort(Comparator.comparing(PlanStep::subject));
         long from = draft.revision().map(StackRevision::number).orElse(0L);
         var placement = Previews.placement(draft, after);
-        if (changesNothing(draft, recordsDrift)) {
+        if (changesNothing(draft, applies)) {
             return new StackPlan(
                     draft.spec().name(),
                     PlanId.of(draft),
                     from,
                     from,
-                    draft.steps,
+                    applies ? draft.steps : PendingRestarts.addTo(draft.steps, draft),
                     Drifts.of(draft),
                     new PlacementPreview(List.of(), List.of(), placement.volumes()),
                     recurringWarnings(draft, after, placement),
                     restarts(draft));
         }
+        List<PlanStep> steps = Previews.steps(draft, after);
         var preDeploys = new PreDeploys(draft);
         var changes = preDeploys.changes(stack(draft, revision(draft, from + 1, preDeploys.deferredUpdate())));
         return new StackPlan(
@@ -103,7 +104,7 @@ public final class StackPlanner {
                 PlanId.of(draft),
                 from,
                 from + 1,
-                Previews.steps(draft, after),
+                applies ? steps : PendingRestarts.addTo(steps, draft),
                 Drifts.of(draft),
                 placement,
                 Stream.concat(warnings(draft, after, placement).stream(), preDeploys.warnings.stream())
@@ -116,7 +117,7 @@ public final class StackPlanner {
      * Even if all services are unchanged, a new revision is needed if the current revision failed or would prune one of
      * them.
      */
-    private static boolean changesNothing(PlanDraft draft, boolean recordsDrift) {
+    private static boolean changesNothing(PlanDraft draft, boolean applies) {
         if (draft.stack().isEmpty()
                 || !draft.steps.stream().allMatch(step -> step instanceof PlanStep.Keep || step.onlyRestarts())) {
             return false;
@@ -127,7 +128,7 @@ public final class StackPlanner {
                     current.services().values().forEach(key -> recorded.put(key.service(), key));
                     return current.result() != StackRevision.Result.FAILED
                             && draft.services.values().stream().allMatch(key -> recorded.containsKey(key.service()))
-                            && !(recordsDrift
+                            && !(applies
                                     && draft.planned.stream()
                                             .anyMatch(planned -> inFile(draft, planned)
                                                     && !Images.equalIgnoringPlatforms(

@@ -12,6 +12,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Restart;
@@ -167,10 +168,7 @@ final class ReplicaProblems {
 
     private static boolean isStarting(Task task) {
         boolean blocked = task.waitReason().isPresent() && !task.waitsFor(WaitReason.Dependency.class);
-        return task.alive()
-                && !blocked
-                && task.status().typedError().isEmpty()
-                && task.attempts().consecutive() == 0;
+        return task.alive() && !blocked && task.status().typedError().isEmpty() && SlotHealth.restarts(task) == 0;
     }
 
     /** The state does not record when a task stopped serving, so this is the latest event that can have caused it. */
@@ -199,7 +197,7 @@ final class ReplicaProblems {
                             .map(Node::updatedAt)
                             .orElse(since));
         }
-        boolean periodicRun = spec.restart().periodic() && current.attempts().consecutive() == 0;
+        boolean periodicRun = spec.restart().periodic() && SlotHealth.restarts(current) == 0;
         return periodicRun ? latest(since, current.notBefore()) : since;
     }
 

@@ -10,6 +10,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
@@ -71,7 +72,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             return;
         }
         Task failed = last.get();
-        boolean failedRepeatedly = failed.attempts().consecutive() + 1 >= ProblemLimits.CRASH_LOOP_RESTARTS;
+        boolean failedRepeatedly = SlotHealth.restarts(failed) + 1 >= ProblemLimits.CRASH_LOOP_RESTARTS;
         boolean retrying = tasks.stream().anyMatch(task -> task.slot().equals(failed.slot()) && fillsSlot(task));
         if (failedRepeatedly || !retrying) {
             add(
@@ -102,7 +103,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             Optional<Task> lastExit = newest(other -> other.slot().equals(task.slot()) && exited(other));
             String cause = lastExit.map(last -> ": " + TaskFailureCause.withoutProbeOutput(last))
                     .orElse("");
-            return Optional.of("was restarted " + task.attempts().consecutive() + " times in a row" + cause);
+            return Optional.of("was restarted " + SlotHealth.restarts(task) + " times in a row" + cause);
         }
         if (wasEvicted(task)) {
             return Optional.of("was stopped on its node, and its restart policy allows no replacement");
@@ -116,7 +117,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
 
     private boolean isCrashLooping(Task task) {
         return fillsSlot(task)
-                && task.attempts().consecutive() >= ProblemLimits.CRASH_LOOP_RESTARTS
+                && SlotHealth.restarts(task) >= ProblemLimits.CRASH_LOOP_RESTARTS
                 && !hasRunFor(task, ProblemLimits.RECOVERY_PERIOD);
     }
 
@@ -125,7 +126,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
         if (!fillsSlot(task) || task.awaitsNextRun(now)) {
             return false;
         }
-        boolean restarted = task.attempts().consecutive() > 0;
+        boolean restarted = SlotHealth.restarts(task) > 0;
         return !hasRunFor(task, restarted ? Limits.RESTARTS_FORGIVEN_AFTER : ProblemLimits.RECOVERY_PERIOD);
     }
 

@@ -41,7 +41,7 @@ final class BrokenSlots {
 
     /** Whether the slot was broken before it got the task's spec, and has not failed in a new way since. */
     static boolean wasAlreadyBroken(Place place, Task task) {
-        if (task.attempts().consecutive() <= task.attempts().total()) {
+        if (!SlotHealth.inheritsFailures(task.attempts())) {
             return false;
         }
         boolean exited = task.phase().failure() || task.phase() == Phase.COMPLETE;
@@ -56,7 +56,7 @@ final class BrokenSlots {
 
     /** Corrects the restart history of the ended task's successor, if the slot has now failed in a new way. */
     static Attempts attemptsAfter(Place place, Task ended, Attempts next) {
-        if (next.consecutive() <= next.total() || wasAlreadyBroken(place, ended)) {
+        if (!SlotHealth.inheritsFailures(next) || wasAlreadyBroken(place, ended)) {
             return next;
         }
         return new Attempts(next.total(), next.total(), next.early(), next.recent());

@@ -5,12 +5,15 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.plan.TaskCounts;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.Defaults;
 import io.stackctl.spec.ServiceSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +24,9 @@ import java.util.Optional;
  * updated. Its rollout is then reopened, and either sees the tasks recover or applies the failure action.
  */
 final class LateCrashes {
+    /** How long a service may keep crashing after the rest of its stack has come up. */
+    private static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
+
     private LateCrashes() {}
 
     /** The changes that reopen rollouts; empty if the release may end. */
@@ -44,6 +50,46 @@ final class LateCrashes {
             changes.add(new Change.PutService(service.with(reopened(draft, service, start))));
         }
         return changes;
+    }
+
+    /**
+     * Whether the slot keeps crashing after its monitor period, and no service that it might be waiting for is still
+     * starting. A rollout that tolerates failures then gives up before the default progress deadline.
+     */
+    static boolean isPersistent(TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
+        ServiceSpec spec = draft.spec(service);
+        if (task.attempts().early() < 2 || !spec.pace().progressDeadline().equals(Defaults.PROGRESS_DEADLINE)) {
+            return false;
+        }
+        Task crash = SlotHealth.previousExit(place, task).orElse(null);
+        if (crash == null || SlotHealth.lifetime(crash).compareTo(spec.update().monitor()) <= 0) {
+            return false;
+        }
+        Instant graceStart = crash.status().at().minus(GRACE_PERIOD);
+        if (rolling.startedAt().isAfter(graceStart)) {
+            return false;
+        }
+        draft.keepAwake(service); // A change to another service does not trigger an examination.
+        return draft.state()
+                .services()
+                .values()
+                .filter(other ->
+                        other.stack().equals(service.stack()) && !other.id().equals(service.id()))
+                .filter(other -> draft.spec(other).schedule().isEmpty())
+                .flatMap(other -> draft.state().tasks().of(other.id()).values())
+                .noneMatch(other -> wasStartingAfter(draft, other, graceStart));
+    }
+
+    /** A task that crashes too or waits for a dependency does not count, or two services would wait for each other. */
+    private static boolean wasStartingAfter(TickDraft draft, Task task, Instant time) {
+        if (SlotHealth.restarts(task) > 1 || task.waitsFor(WaitReason.Dependency.class)) {
+            return false;
+        }
+        if (!SlotHealth.isLongRunning(draft.spec(task))) {
+            return task.alive() || task.status().at().isAfter(time);
+        }
+        return task.occupiesSlot()
+                && task.status().runningSince().map(time::isBefore).orElse(true);
     }
 
     private static boolean hasSucceeded(Service service) {

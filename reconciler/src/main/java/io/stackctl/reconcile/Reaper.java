@@ -6,6 +6,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
 import java.util.ArrayList;
+import java.util.Optional;
 
 /** Deletes ended tasks beyond the history limit, then unreferenced objects. */
 final class Reaper implements Stage {
@@ -13,8 +14,9 @@ final class Reaper implements Stage {
     public void run(TickDraft draft) {
         for (var service : draft.services()) {
             int history = draft.state().settings().taskHistory();
+            Optional<Task> evidence = RemovedFailure.of(draft, service);
             for (var place : draft.slotIndex(service).places()) {
-                reap(draft, place, history);
+                reap(draft, place, history, evidence);
             }
             if (service.removing() && draft.state().tasks().of(service.id()).isEmpty()) {
                 remove(draft, service);
@@ -39,13 +41,13 @@ final class Reaper implements Stage {
     }
 
     /** Always keeps a slot's newest task, because it marks a slot whose restarts are exhausted. */
-    private static void reap(TickDraft draft, Place place, int history) {
+    private static void reap(TickDraft draft, Place place, int history, Optional<Task> evidence) {
         var changes = new ArrayList<Change>();
         int excess = history < 0 ? 0 : place.tasks().size() - Math.max(1, history);
         for (var task : place.tasks()) {
             boolean removable = isReapable(task) && (task.desired() == Desired.REMOVE || task.alive());
             boolean beyondHistory = excess > 0 && isReapable(task) && !task.equals(place.newest());
-            if (removable || beyondHistory) {
+            if ((removable || beyondHistory) && !task.equals(evidence.orElse(null))) {
                 changes.add(new Change.RemoveTask(task.key()));
                 excess--;
             }

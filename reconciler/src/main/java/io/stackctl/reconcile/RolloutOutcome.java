@@ -32,8 +32,13 @@ final class RolloutOutcome {
 
     /** Returns the changes to the service and its stack after too many of its slots failed. */
     static List<Change> failed(
-            TickDraft draft, Service service, Progress.Rolling rolling, Rollout policy, SlotRolloutStates slots) {
-        String task = firstFailedTask(slots).id().value();
+            TickDraft draft,
+            Service service,
+            Progress.Rolling rolling,
+            Rollout policy,
+            SlotRolloutStates slots,
+            Task failed) {
+        String task = failed.id().value();
         if (rolling.direction() == Progress.Direction.BACK) {
             return pause(draft, service, rolling, slots, new TaskFailed(Action.PAUSE_ROLLBACK, task));
         }
@@ -59,13 +64,6 @@ final class RolloutOutcome {
         var rollback = new Progress.Rolling(
                 Progress.Direction.BACK, draft.now(), draft.nextBirth(), Optional.of(rollbackCause), rolling.slots());
         return List.of(new Change.PutService(service.back(service.previous().get(), rollback, draft.now())));
-    }
-
-    private static Task firstFailedTask(SlotRolloutStates slots) {
-        return slots.all().stream()
-                .flatMap(slot -> slot.failure().stream())
-                .findFirst()
-                .orElseGet(() -> slots.suspects().getFirst().place().newest());
     }
 
     /** Returns the changes after a dependency of a project's service failed. The service's old tasks keep running. */

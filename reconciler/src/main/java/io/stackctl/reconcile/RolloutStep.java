@@ -50,16 +50,15 @@ final class RolloutStep {
 
     private void advance() {
         if (slots.failedCount() > maxFailures() && !toleratesFailures()) {
-            draft.put(RolloutOutcome.failed(draft, service, rolling, policy, slots));
+            fail(slots.firstFailedTask());
             return;
         }
         Replacement.dropUnneeded(draft, service);
 
         int canaryLimit = Canary.remainingSlots(draft, service); // Unlimited without a canary.
         List<Place> toUpdate = canaryLimit > 0 ? slots.inStage(SlotRolloutState.Stage.OUTDATED) : List.of();
-        boolean keepsServingTasks = policy.onFailure() != Rollout.OnFailure.CONTINUE
-                && slots.suspects().size() > maxFailures();
-        if (keepsServingTasks && withdrawReplacements()) {
+        var budget = AvailabilityBudget.of(draft, service, policy, slots, maxFailures());
+        if (budget.withdraws() && withdrawReplacements()) {
             return;
         }
         List<Place> idle = idleProjectSlots(toUpdate);
@@ -78,11 +77,7 @@ final class RolloutStep {
         int inProgress = slots.count(SlotRolloutState.Stage.IN_WORK);
         if (!toUpdate.isEmpty()) {
             int limit = Math.min(freeSlots(policy, inProgress), canaryLimit);
-            if (keepsServingTasks) {
-                replaceOnlyUnavailable(toUpdate, limit);
-            } else {
-                replaceBrokenFirst(draft, service, policy, toUpdate, limit);
-            }
+            replaceWithin(budget, toUpdate, limit);
             return;
         }
         if (inProgress == 0 && !draft.reachedChangeLimit()) {
@@ -111,23 +106,26 @@ final class RolloutStep {
         return withdrawn;
     }
 
-    /** Fails the rollout once only serving slots are left, and the suspect slots can no longer recover. */
-    private void replaceOnlyUnavailable(List<Place> toUpdate, int limit) {
-        List<Place> unavailable = toUpdate.stream()
+    /** Fails the rollout once the budget allows no further slot, and the spec can no longer recover. */
+    private void replaceWithin(AvailabilityBudget budget, List<Place> toUpdate, int limit) {
+        long unavailable = toUpdate.stream()
                 .filter(place -> !Replacement.hasServingTask(draft, place))
-                .toList();
-        if (!unavailable.isEmpty()) {
-            replaceBrokenFirst(draft, service, policy, unavailable, limit);
-            return;
-        }
-        if (failedForGood(slots.suspects()) > maxFailures()) {
-            draft.put(RolloutOutcome.failed(draft, service, rolling, policy, slots));
+                .count();
+        long allowed = unavailable + budget.servingSlots();
+        if (allowed > 0) {
+            replaceBrokenFirst(draft, service, policy, toUpdate, (int) Math.min(limit, allowed));
+        } else {
+            budget.failure().ifPresent(this::fail);
         }
     }
 
+    private void fail(Task failed) {
+        draft.put(RolloutOutcome.failed(draft, service, rolling, policy, slots, failed));
+    }
+
     /** Slots that were already broken do not count, because a rollback would not repair them. */
-    private static long failedForGood(List<SlotRolloutState> slots) {
-        return slots.stream()
+    private long failedForGood() {
+        return slots.all().stream()
                 .filter(slot -> slot.stage() == SlotRolloutState.Stage.FAILED_FOR_GOOD
                         && slot.evidence() != SlotRolloutState.Evidence.UNRELATED)
                 .count();
@@ -198,7 +196,7 @@ final class RolloutStep {
      * too many of them never come up, the release fails.
      */
     private void finish(Progress outcome) {
-        boolean tooManyNeverStarted = failedForGood(slots.all()) > maxFailures();
+        boolean tooManyNeverStarted = failedForGood() > maxFailures();
         if (tooManyNeverStarted && outcome instanceof Progress.Paused paused && !paused.userRequested()) {
             Optional<Release> release = releaseUndoneByFailure();
             if (release.isPresent()) {

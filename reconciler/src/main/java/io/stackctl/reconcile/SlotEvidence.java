@@ -44,6 +44,9 @@ final class SlotEvidence {
             }
             return new SlotRolloutState(place, stage, Optional.empty(), Evidence.UNRELATED);
         }
+        if (onProbation && LateCrashes.isPersistent(draft, service, rolling, place, task)) {
+            stage = Stage.FAILED_FOR_GOOD;
+        }
         boolean unavailable = stage != Stage.DONE && !blocked && !Replacement.isServing(draft, task);
         boolean hadItsChance =
                 stage == Stage.FAILED_FOR_GOOD || !RolloutMonitor.createdByRollout(draft, service, rolling, task);

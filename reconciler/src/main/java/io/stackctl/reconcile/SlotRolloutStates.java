@@ -53,6 +53,14 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 .toList();
     }
 
+    /** There must be a failed or a suspect slot. */
+    Task firstFailedTask() {
+        return all.stream()
+                .flatMap(slot -> slot.failure().stream())
+                .findFirst()
+                .orElseGet(() -> suspects().getFirst().place().newest());
+    }
+
     List<Place> inStage(SlotRolloutState.Stage stage) {
         return all.stream()
                 .filter(slotState -> slotState.stage() == stage)

@@ -1,5 +1,6 @@
 package io.stackctl.rollout;
 
+import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
@@ -30,6 +31,11 @@ public final class SlotHealth {
         return isLongRunning(spec)
                 && spec.restart().condition() != Restart.Condition.NONE
                 && !spec.restart().periodic();
+    }
+
+    /** Whether the slot's run of failures began under an earlier spec, which makes it longer than this spec's restarts. */
+    public static boolean inheritsFailures(Attempts attempts) {
+        return attempts.consecutive() > attempts.total();
     }
 
     /** The consecutive restarts of the task's slot, without those under earlier specs. */
@@ -97,6 +103,44 @@ public final class SlotHealth {
                 && (task.status().runningSince().isEmpty() || uptime(task, at).compareTo(probation.get()) < 0);
     }
 
+    /**
+     * The task itself if it crashed after it started, or else the crash from which it had not recovered by the given time.
+     * The task stands in for a crash that the history has dropped.
+     */
+    public static Optional<Task> unrecoveredCrash(ServiceSpec spec, Place place, Task task, Instant at) {
+        if (!isLongRunning(spec)) {
+            return Optional.empty();
+        }
+        Task crash;
+        if (crashed(spec, task)) {
+            crash = task;
+        } else if (isOnProbation(spec, place, task, at)) {
+            crash = previousExit(place, task).orElse(task);
+        } else {
+            return Optional.empty();
+        }
+        return crash.phase() == Phase.REJECTED ? Optional.empty() : Optional.of(crash);
+    }
+
+    /**
+     * How long the slot's newest task must run to show that it is better than the spec that it replaced, whose tasks came
+     * up and then crashed. Empty if it replaced no such task.
+     */
+    public static Optional<Duration> inheritedProbation(ServiceSpec spec, Place place) {
+        Task task = place.newest();
+        if (place.tasks().size() < 2 || task.attempts().total() > 0) {
+            return Optional.empty();
+        }
+        Task replaced = place.tasks().get(place.tasks().size() - 2);
+        Task crash = unrecoveredCrash(spec, place, replaced, task.createdAt()).orElse(null);
+        if (crash == null || crash.status().runningSince().isEmpty()) {
+            return Optional.empty();
+        }
+        Duration doubled = lifetime(crash).multipliedBy(2);
+        return Optional.of(Collections.min(List.of(doubled, MAX_PROBATION_AFTER_ONE_CRASH))
+                .plus(spec.update().monitor()));
+    }
+
     /** The latest of several consecutive crashes, if that task had come up and its successor has not outlived it. */
     public static Optional<Task> crashLoop(ServiceSpec spec, Place place, Instant now) {
         Task task = place.newest();
@@ -107,7 +151,8 @@ public final class SlotHealth {
                 .filter(crash -> crashed(spec, crash) && uptime(task, now).compareTo(lifetime(crash)) < 0);
     }
 
-    private static Duration lifetime(Task ended) {
+    /** How long the task had been up when it ended. */
+    public static Duration lifetime(Task ended) {
         return uptime(ended, ended.status().at());
     }
 

@@ -2,19 +2,26 @@ package io.stackctl.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.StackRevision.OnFailure;
 import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.spec.Defaults;
+import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rollout stops no serving task for a version that is known to fail, and does not succeed with one. */
@@ -72,7 +79,7 @@ class AvailabilityBudgetTest {
     @ParameterizedTest
     @ValueSource(strings = {"broken", "hanging", "missing", "late"})
     void aReplicaThatFailsUnderEveryVersionDoesNotKeepTheOthersFromUpdating(String behavior) {
-        deployWithBrokenReplica(behavior);
+        deployWithBrokenReplica(behavior, 3);
         for (String image : List.of("good:2", "good:3")) {
             deploy(OnFailure.ROLLBACK, web(image));
             assertThat(servingTasks(image))
@@ -84,7 +91,7 @@ class AvailabilityBudgetTest {
 
     @Test
     void aBrokenReplicaThatFailsInANewWayCountsAgainstTheVersion() {
-        deployWithBrokenReplica("missing");
+        deployWithBrokenReplica("missing", 3);
         world.slotBehaviors.clear();
         deploy(OnFailure.PAUSE, web("broken:2"));
         assertThat(serving("good:1")).isEqualTo(2);
@@ -145,10 +152,117 @@ class AvailabilityBudgetTest {
                 .hasSize(1);
     }
 
-    private void deployWithBrokenReplica(String behavior) {
+    @ParameterizedTest
+    @CsvSource({"broken, 2", "broken, 3", "hanging, 2", "late, 2"})
+    void theLastServingTaskSurvivesVersionsThatFailLikeABrokenReplica(String behavior, int replicas) {
+        deployWithBrokenReplica(behavior, replicas);
+
+        for (String tag : List.of(":2", ":3")) {
+            deploy(OnFailure.PAUSE, web(behavior + tag).replicas(replicas));
+            resume();
+            force();
+
+            assertThat(serving("good:1")).isEqualTo(1);
+            assertThat(progress("web")).isInstanceOf(Progress.Paused.class);
+        }
+
+        deploy(OnFailure.KEEP, web("good:4").replicas(replicas));
+        assertThat(serving("good:1")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"broken", "hanging", "late"})
+    void neitherAForcedUpdateNorAnEquallyBrokenVersionStopsAFurtherTask(String behavior) {
+        deploy(OnFailure.PAUSE, web("good:1").replicas(6));
+        deploy(OnFailure.PAUSE, web(behavior + ":2").replicas(6));
+        long serving = serving("good:1");
+
+        for (int i = 3; i < 6; i++) {
+            force();
+            deploy(OnFailure.PAUSE, web(behavior + ":" + i).replicas(6));
+        }
+        assertThat(serving("good:1")).isPositive().isEqualTo(serving);
+
+        deploy(OnFailure.PAUSE, web("good:6").replicas(6));
+        assertThat(serving("good:6")).isEqualTo(6);
+    }
+
+    @Test
+    void theFailureRatioDoesNotCoverTheLastServingTask() {
+        var tolerant = new Rollout(
+                1, Duration.ZERO, Duration.ofSeconds(2), 0.7, Rollout.OnFailure.PAUSE, Rollout.Order.STOP_FIRST);
+        deploy(OnFailure.PAUSE, web("good:1"));
+        deploy(OnFailure.PAUSE, web("broken:2").update(tolerant));
+
+        assertThat(serving("good:1")).isEqualTo(1);
+        assertThat(progress("web")).isInstanceOf(Progress.Paused.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aRetryWithFewerReplicasRemembersTheFailure(int replicas) {
+        deploy(OnFailure.PAUSE, web("good:1").replicas(replicas + 1));
+        deploy(OnFailure.PAUSE, web("broken:2").replicas(replicas + 1));
+
+        deploy(OnFailure.PAUSE, web("broken:2").replicas(replicas));
+        resume();
+        assertThat(serving("good:1")).isEqualTo(replicas);
+        assertThat(progress("web")).isInstanceOf(Progress.Paused.class);
+
+        deploy(OnFailure.PAUSE, web("good:3").replicas(replicas));
+        assertThat(serving("good:3")).isEqualTo(replicas);
+        assertThat(world.tasks()).noneMatch(task -> task.desired() == Desired.REMOVE);
+    }
+
+    @Test
+    void drainingTheNodeOfAFailedGlobalTaskKeepsTheFailureUntilAnUpdateIsForced() {
+        deploy(OnFailure.PAUSE, service("web", "good:1").mode(new Mode.Global()));
+        deploy(OnFailure.PAUSE, service("web", "broken:2").mode(new Mode.Global()));
+        Task failed = world.tasks().stream()
+                .filter(task -> task.phase().failure())
+                .findFirst()
+                .orElseThrow();
+
+        Node node = world.state.nodes().get(failed.node().orElseThrow()).orElseThrow();
+        world.leader.request(new Change.PutNode(node.with(Node.Availability.DRAIN, world.now)));
+        run();
+        resume();
+        assertThat(serving("good:1")).isEqualTo(1);
+
+        world.slotBehaviors.put(servingTasks("good:1").getFirst().slot(), "good");
+        force();
+        assertThat(progress("web")).isEqualTo(Progress.SETTLED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aToleratedLateCrashLoopFailsLongBeforeTheDefaultDeadline(boolean firstDeploy) {
+        var outlastsFirstCrash = new Rollout(
+                1, Duration.ZERO, Duration.ofSeconds(10), 0, Rollout.OnFailure.PAUSE, Rollout.Order.STOP_FIRST);
+        if (!firstDeploy) {
+            deploy(OnFailure.PAUSE, web("good:1"));
+        }
+
+        deploy(
+                firstDeploy ? OnFailure.PAUSE : OnFailure.KEEP,
+                web("late:2").pace(Duration.ZERO, Defaults.PROGRESS_DEADLINE),
+                worker("good:1").update(outlastsFirstCrash));
+        world.settle(Duration.ofSeconds(30));
+
+        assertThat(progress("web")).isInstanceOf(Progress.Paused.class);
+    }
+
+    private void force() {
+        ServiceSpec spec = world.state.spec(world.service("web").orElseThrow());
+        requests.deploy(spec.withForceUpdate(spec.forceUpdate() + 1));
+        requests.deployed(Optional.of(OnFailure.PAUSE));
+        run();
+    }
+
+    private void deployWithBrokenReplica(String behavior, int replicas) {
         deploy(OnFailure.PAUSE, web("good:1").replicas(1));
         world.slotBehaviors.put(SECOND, behavior);
-        requests.deploy(web("good:1").build());
+        requests.deploy(web("good:1").replicas(replicas).build());
         run();
     }
 

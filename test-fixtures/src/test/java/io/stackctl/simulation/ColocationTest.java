@@ -8,6 +8,7 @@ import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.plan.Planned;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.volume.VolumeScheduler;
 import java.util.List;
@@ -47,6 +48,27 @@ class ColocationTest {
         assertThat(ids("app")).hasSize(3).isEqualTo(before);
         assertThat(nodes("proxy", "app", "db", "app-run-1")).isEqualTo(home);
         assertThat(nodes("worker")).hasSize(3);
+    }
+
+    @Test
+    void aPreviewCountsTheRestOfARolloutAndTheTasksThatJoinItsContainers() {
+        converges(VPN, WEB);
+        var joiners = ids("web");
+        var file = ReleaseSteps.file("a", VPN.replace("good:1", "good:5"), WEB);
+
+        steps.accepted(new OperatorCommand.Update("a", "vpn", "good:5", 0));
+        assertThat(previewedRestarts(file)).isEqualTo(3);
+        steps.accepted(new OperatorCommand.Operate(Operation.PAUSE, "a", "vpn"));
+        assertThat(previewedRestarts(file)).isEqualTo(3);
+
+        converges(VPN.replace("good:1", "good:5"), WEB);
+        assertThat(ids("web")).hasSize(2).doesNotContainAnyElementsOf(joiners);
+        assertThat(previewedRestarts(file)).isZero();
+    }
+
+    private int previewedRestarts(StackFile file) {
+        Planned preview = steps.scenario.operator.handlers.preview(ReleaseSteps.deploy(file, 0));
+        return ((Planned.Accepted) preview).plan().summary().restartedTasks();
     }
 
     @Test

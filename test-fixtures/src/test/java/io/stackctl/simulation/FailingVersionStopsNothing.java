@@ -10,6 +10,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.List;
@@ -53,15 +54,16 @@ final class FailingVersionStopsNothing implements Invariant {
                 || !isUpdate(state, spec, stopped)) {
             return;
         }
+        boolean othersServe =
+                state.tasks().of(service.id()).values().anyMatch(task -> task.serving() instanceof Serving.In);
         for (Task other : before.tasks().of(service.id())) {
             boolean failed = other.phase() == Phase.FAILED
                     && other.desired() == Desired.SHUTDOWN
                     && other.version().equals(service.version())
                     && other.creationOrder().compareTo(stopped.creationOrder()) > 0;
-            boolean wasBrokenBefore =
-                    other.attempts().consecutive() > other.attempts().total();
+            boolean wasBrokenBefore = SlotHealth.inheritsFailures(other.attempts());
             Violation.unless(
-                    !failed || wasBrokenBefore || other.slot().equals(stopped.slot()),
+                    !failed || (wasBrokenBefore && othersServe) || other.slot().equals(stopped.slot()),
                     "%s stops the serving task of %s, although %s has failed in %s",
                     service.name(),
                     stopped.slot(),

@@ -104,7 +104,7 @@ final class Handlers {
         return current % 2 == 0 ? StepwiseDeploy.MESSAGE : "service update web during revision " + current;
     }
 
-    Optional<StackRequests.Deployed> deploy(OperatorCommand.Deploy deploy) {
+    private DeployRequest.Builder message(OperatorCommand.Deploy deploy) {
         var file = deploy.file();
         var message = DeployRequest.newBuilder()
                 .setRequestId(id().value())
@@ -127,6 +127,17 @@ final class Handlers {
         file.uploads()
                 .forEach((name, archive) -> message.addConfigContents(
                         NamedContentMessage.newBuilder().setName(name).setContent(ByteString.copyFrom(archive))));
+        return message;
+    }
+
+    Planned preview(OperatorCommand.Deploy deploy) {
+        var state = world.leader.withPendingRequests();
+        return RequestReader.read(message(deploy).build(), state).preview(state);
+    }
+
+    Optional<StackRequests.Deployed> deploy(OperatorCommand.Deploy deploy) {
+        var file = deploy.file();
+        var message = message(deploy);
         var state = world.leader.withPendingRequests();
         if (deploy.reviewed()
                 && RequestReader.read(message.build(), state).preview(state) instanceof Planned.Accepted(var plan)) {

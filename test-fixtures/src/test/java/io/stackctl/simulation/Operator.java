@@ -34,7 +34,7 @@ import java.util.function.Predicate;
 /** Runs commands as the CLI does, and informs each stack's model of the accepted ones. */
 final class Operator {
     private final World world;
-    private final Handlers handlers;
+    final Handlers handlers;
     final ScopedClient scoped;
 
     private final DockerCalls docker;

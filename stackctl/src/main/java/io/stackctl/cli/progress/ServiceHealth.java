@@ -314,7 +314,7 @@ public record ServiceHealth(
                             && !task.alive()
                             && !task.id().equals(current.id()))
                     .sorted(Comparator.comparing(Task::creationOrder).reversed())
-                    .limit(current.attempts().consecutive())
+                    .limit(SlotHealth.restarts(current))
                     .map(task -> task.status().at())
                     .reduce(last.status().at(), BinaryOperator.minBy(Comparator.naturalOrder()));
         }
@@ -334,7 +334,7 @@ public record ServiceHealth(
          */
         private boolean isCrashLooping(Task task) {
             return task.alive()
-                    && task.attempts().consecutive() > 1
+                    && SlotHealth.restarts(task) > 1
                     && task.status()
                             .runningSince()
                             .filter(since -> now.isBefore(since.plus(ProblemLimits.RECOVERY_PERIOD)))

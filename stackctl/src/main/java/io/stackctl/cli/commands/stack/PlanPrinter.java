@@ -133,7 +133,7 @@ public final class PlanPrinter {
 
     private void addUnchanged() {
         plan.steps().stream()
-                .filter(step -> step instanceof PlanStep.Keep || step.onlyRestarts())
+                .filter(step -> step instanceof PlanStep.Keep || step instanceof PlanStep.Change)
                 .forEach(this::addStep);
     }
 
