@@ -56,7 +56,7 @@ class PreviousReleaseTest {
                     root.resolve("job.pem").toString()));
             assertThat(CliRun.with(job, "swarm", "trust", "login").all()).startsWith("exit code 0");
             var findings = CliRun.with(job, "doctor").out();
-            assertThat(findings).doesNotContain("cluster recover");
+            assertThat(findings).contains("0 of 3 nodes are down").doesNotContain("cluster recover");
             if (isFormat7) {
                 assertThat(findings).contains("not checked: Permission denied");
             }

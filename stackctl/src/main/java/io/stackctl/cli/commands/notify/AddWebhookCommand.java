@@ -44,9 +44,8 @@ public final class AddWebhookCommand implements Callable<Integer> {
 
     @Option(
             names = "--type",
-            paramLabel = "TYPE",
-            description =
-                    "json, slack, discord, teams, ntfy or heartbeat (default: json; Discord, Teams and ntfy URLs are recognized)")
+            paramLabel = "json|slack|discord|teams|ntfy|heartbeat",
+            description = "Type of the receiver (default: json; Discord, Teams and ntfy URLs are recognized)")
     private Webhook.Type type = Webhook.Type.JSON;
 
     public AddWebhookCommand(CommandContext context) {
