@@ -179,7 +179,7 @@ final class Operator {
             PartialDeploys.checkAccepted(world, before, deploy);
             writers.deployed(
                     before, deploy.file(), deploy.prune() && deploy.skipped().isEmpty());
-            order.deployed(deploy.file().stack(), world.now);
+            order.deployed(deploy.file().stack(), world.now, deploy.skipped());
             plans.expect(before, reply.plan().orElseThrow());
         });
         deployed.ifPresentOrElse(

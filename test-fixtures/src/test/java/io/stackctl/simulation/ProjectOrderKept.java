@@ -20,9 +20,12 @@ import java.util.Map;
 /** A deploy of a project starts a task only when the current version and run of each dependency meets its condition. */
 final class ProjectOrderKept implements Invariant {
     private final Map<String, Instant> deploys = new HashMap<>();
+    private final Map<String, List<String>> skippedByStack = new HashMap<>();
     private ClusterState before = ClusterState.EMPTY;
 
-    void deployed(String stack, Instant at) {
+    /** A skipped service does not run again, so its earlier run still counts. */
+    void deployed(String stack, Instant at, List<String> skipped) {
+        skippedByStack.put(stack, skipped);
         deploys.put(stack, at);
     }
 
@@ -81,7 +84,10 @@ final class ProjectOrderKept implements Invariant {
                                         && world.state.spec(other).mode() instanceof Mode.Replicated(int replicas)
                                         && replicas > 0)
                                 .ifPresent(other -> {
-                                    var since = deploys.getOrDefault(stack, Instant.EPOCH);
+                                    boolean skipped = skippedByStack
+                                            .getOrDefault(stack, List.of())
+                                            .contains(other.name());
+                                    var since = skipped ? Instant.EPOCH : deploys.getOrDefault(stack, Instant.EPOCH);
                                     world.coverage.count("project dependency " + condition);
                                     Violation.unless(
                                             met(world.state, other, condition, since)

@@ -8,7 +8,6 @@ import io.stackctl.volume.VolumeCondition;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Runs the {@code volume} commands against the simulated cluster, and tells {@link DataStays} what they did. */
@@ -64,7 +63,8 @@ final class VolumeCommands {
     }
 
     private boolean isLost(String volume, NodeId node) {
-        return Objects.requireNonNull(world.agents.get(node)).volumes.lost.containsKey(volume);
+        var agent = world.agents.get(node);
+        return agent == null || agent.volumes.lost.containsKey(volume);
     }
 
     boolean forget(String volume) {
