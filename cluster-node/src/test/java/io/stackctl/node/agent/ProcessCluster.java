@@ -1,5 +1,7 @@
 package io.stackctl.node.agent;
 
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Transaction;
 import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -167,7 +169,16 @@ public final class ProcessCluster implements AutoCloseable {
         return manager.metrics();
     }
 
-    /** A new channel to the manager; the caller closes it. */
+    /** Simulates another manager committing the changes as the leader. */
+public void commitElsewhere(Change... changes) {
+    synchronized (store) {
+        store.follow();
+        store.applyFromElsewhere(new Transaction(state().revision(), state().at(), "test", List.of(), List.of(changes)));
+        store.lead();
+    }
+}
+
+/** A new channel to the manager; the caller closes it. */
     public ManagedChannel channel() {
         return InProcessChannelBuilder.forName(name).build();
     }
