@@ -1,16 +1,18 @@
 package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.engine.TestImages;
+import io.stackctl.node.backup.restic.TestRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import io.stackctl.fixtures.Await;
-import io.stackctl.fixtures.engine.TestImages;
-import io.stackctl.node.backup.restic.TestRepository;
 import org.junit.jupiter.api.Test;
-import io.stackctl.fixtures.Commands;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Follows the remedies for uncovered data, and the manual's repair of a damaged repository. */
 @Tag("cluster")
 class ClusterBackupCoverageTest {
@@ -31,7 +33,8 @@ class ClusterBackupCoverageTest {
         try (var cluster = LabCluster.found(1, 1)) {
             try {
                 var manager = cluster.member(1);
-                manager.good("backup", "repository", "add", "--passphrase-file=" + passphrase, "nas", repository.toString());
+                manager.good(
+                        "backup", "repository", "add", "--passphrase-file=" + passphrase, "nas", repository.toString());
                 coverEverything(cluster, manager);
                 repairDamage(manager);
                 deployAfterRemoval(manager);
@@ -46,17 +49,28 @@ class ClusterBackupCoverageTest {
         var host = Files.createDirectory(directory.resolve("host"));
         manager.good("node", "update", "--availability=pause", manager.name());
         cluster.deployed(manager, "shop", stack(""));
-        assertThat(manager.run("backup", "status", "--format={{.Name}} {{.Reason}}", "shop").out()).contains(host + " host-path", "shop_data no-schedule");
+        assertThat(manager.run("backup", "status", "--format={{.Name}} {{.Reason}}", "shop")
+                        .out())
+                .contains(host + " host-path", "shop_data no-schedule");
         var remedy = "backup repository update --schedule @daily nas";
         assertThat(manager.run("doctor").out()).contains(host + " of service shop_app is not backed up", remedy);
         manager.good(remedy.split(" "));
-        assertThat(manager.run("backup", "now", "shop").err()).contains("the dump command exited with code 1", "the rest was saved as backup");
+        assertThat(manager.run("backup", "now", "shop").err())
+                .contains("the dump command exited with code 1", "the rest was saved as backup");
 
-        manager.good("exec", "shop_app", "sh", "-c", "echo saved | tee /data/row /host/row /data/gone; date >>/data/gone; head -c 1000000 /dev/urandom >/data/photo");
+        manager.good(
+                "exec",
+                "shop_app",
+                "sh",
+                "-c",
+                "echo saved | tee /data/row /host/row /data/gone; date >>/data/gone; head -c 1000000 /dev/urandom >/data/photo");
         manager.good("node", "update", "--availability=active", manager.name());
         assertThat(deployWithBackup(manager)).contains("shop_path.");
         assertThat(manager.run("doctor").out()).doesNotContain("not backed up");
-        assertThat(cluster.tasks(manager, "shop")).filteredOn(task -> task.name().contains("shop_app")).isNotEmpty().allMatch(task -> task.node().equals(cluster.member(2).name()));
+        assertThat(cluster.tasks(manager, "shop"))
+                .filteredOn(task -> task.name().contains("shop_app"))
+                .isNotEmpty()
+                .allMatch(task -> task.node().equals(cluster.member(2).name()));
         assertThat(manager.good("volume", "ls")).containsPattern("shop_logs .* (ago|never)");
     }
 
@@ -76,8 +90,11 @@ class ClusterBackupCoverageTest {
         manager.good("backup", "now");
         assertThat(manager.good("backup", "status")).contains("nas is damaged");
         assertThat(restic("check --no-lock")).isNotZero();
-        var unreadable = manager.good("backup", "ls", "--format={{.Snapshot}}", "shop_data").lines()
-                .filter(snapshot -> manager.run("backup", "verify", "--id", snapshot).code() != 0).toList();
+        var unreadable = manager.good("backup", "ls", "--format={{.Snapshot}}", "shop_data")
+                .lines()
+                .filter(snapshot ->
+                        manager.run("backup", "verify", "--id", snapshot).code() != 0)
+                .toList();
         assertThat(unreadable).as("the snapshots with the deleted file").hasSize(1);
         awaitRestic("forget " + unreadable.getFirst());
         manager.good(remedy.split(" "));
@@ -86,7 +103,8 @@ class ClusterBackupCoverageTest {
 
     private void deployAfterRemoval(Member manager) {
         manager.good("rm", "shop");
-        assertThat(deployWithBackup(manager)).contains("Saving shop_data, shop_path.", "Saving shop_logs", "saved backup");
+        assertThat(deployWithBackup(manager))
+                .contains("Saving shop_data, shop_path.", "Saving shop_logs", "saved backup");
     }
 
     private void restoreHostDirectory(Member manager) {
@@ -95,7 +113,8 @@ class ClusterBackupCoverageTest {
         assertThat(refused.code()).isNotZero();
         assertThat(refused.err()).contains(directory.resolve("host").toString());
         manager.good("backup", "restore", "shop_data");
-        assertThat(manager.good("exec", "shop_app", "cat", "/data/row", "/host/row")).isEqualTo("saved\nsaved\n");
+        assertThat(manager.good("exec", "shop_app", "cat", "/data/row", "/host/row"))
+                .isEqualTo("saved\nsaved\n");
     }
 
     private String deployWithBackup(Member manager) {
@@ -111,7 +130,11 @@ class ClusterBackupCoverageTest {
     }
 
     private int restic(String command) {
-        return Commands.run("sh", "-c", "cd \"$0\"; restic --no-cache -r repository -p passphrase " + command + " >restic.log 2>&1", directory.toString());
+        return Commands.run(
+                "sh",
+                "-c",
+                "cd \"$0\"; restic --no-cache -r repository -p passphrase " + command + " >restic.log 2>&1",
+                directory.toString());
     }
 
     private String stack(String bindOptions) {

@@ -31,6 +31,10 @@ class ClusterBackupTest {
 
                 write(manager, "saved");
                 manager.good("backup", "now", "shop");
+                assertThat(manager.good("backup", "status", "--format={{.Kind}}")
+                                .lines())
+                        .contains("volume", "dump", "check")
+                        .doesNotContain("uncovered");
                 write(manager, "unsaved");
                 assertOnlyTheOwnersPipelineRestores(manager, directory);
                 assertThat(read(manager)).isEqualTo("saved\nsaved\nsecret");

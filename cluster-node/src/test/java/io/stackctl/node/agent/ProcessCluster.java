@@ -1,12 +1,11 @@
 package io.stackctl.node.agent;
 
-import io.stackctl.cluster.Change;
-import io.stackctl.cluster.Transaction;
 import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
@@ -170,15 +169,16 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** Simulates another manager committing the changes as the leader. */
-public void commitElsewhere(Change... changes) {
-    synchronized (store) {
-        store.follow();
-        store.applyFromElsewhere(new Transaction(state().revision(), state().at(), "test", List.of(), List.of(changes)));
-        store.lead();
+    public void commitElsewhere(Change... changes) {
+        synchronized (store) {
+            store.follow();
+            store.applyFromElsewhere(
+                    new Transaction(state().revision(), state().at(), "test", List.of(), List.of(changes)));
+            store.lead();
+        }
     }
-}
 
-/** A new channel to the manager; the caller closes it. */
+    /** A new channel to the manager; the caller closes it. */
     public ManagedChannel channel() {
         return InProcessChannelBuilder.forName(name).build();
     }

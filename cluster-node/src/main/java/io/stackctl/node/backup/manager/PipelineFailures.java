@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 final class PipelineFailures {
     private static final int MAX_DEPTH = 20;
 
-    private static final String STAGE = "( trap 'echo $? >&9' EXIT; ( %s ) 8>&- 9>&- )";
+    /** {@code set -e} applies only inside the stage. An EXIT trap would be shorter, but BusyBox closes descriptor 9 before it runs. */
+    private static final String STAGE =
+            "{ set +e; ( case $stackctl_options in (*e*) set -e;; esac; %s ) 8>&- 9>&-; echo $? >&9; }";
 
     /** Here-documents, arithmetic, bash's syntax, and whatever would interfere with {@link #pipeline}. */
     private static final Pattern UNSUPPORTED = Pattern.compile(
@@ -116,7 +118,7 @@ final class PipelineFailures {
             return String.join("| ", stages);
         }
         // Each stage writes its exit code to descriptor 9, while 8 keeps the standard output. 141 is SIGPIPE.
-        return " ( exec 8>&1; for code in $( { %s; } 9>&1 >&8 ); do case $code in 0|141) ;; *) exit $code;; esac; done ) "
+        return " ( stackctl_options=$-; exec 8>&1; for code in $( { %s; } 9>&1 >&8 ); do case $code in 0|141) ;; *) exit $code;; esac; done ) "
                 .formatted(stages.stream().map(STAGE::formatted).collect(Collectors.joining(" | ")));
     }
 

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +14,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands in real shells. On Debian 12, {@code sh} is a dash without {@code pipefail}. */
 class PipelineFailuresTest {
-    private static final List<String> SHELLS = List.of("sh", "bash");
+    private static final List<String> SHELLS = Files.isExecutable(Path.of("/bin/busybox"))
+            ? List.of("sh", "bash", "/bin/busybox sh")
+            : List.of("sh", "bash");
 
     private record Result(int code, String output) {}
 
@@ -83,7 +88,9 @@ class PipelineFailuresTest {
     }
 
     private static Result run(String shell, String command) throws IOException, InterruptedException {
-        var process = new ProcessBuilder(shell, "-c", command)
+        var arguments = new ArrayList<>(List.of(shell.split(" ")));
+        arguments.addAll(List.of("-c", command));
+        var process = new ProcessBuilder(arguments)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

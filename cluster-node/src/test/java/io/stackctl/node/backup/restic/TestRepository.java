@@ -1,6 +1,5 @@
 package io.stackctl.node.backup.restic;
 
-import java.util.Comparator;
 import io.stackctl.wire.proto.ResticAccess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -56,18 +56,20 @@ public final class TestRepository {
     }
 
     /** Changes one byte in the middle of the pack, and returns the pack's ID. */
-public static String damageLargestPack(Path directory) throws IOException {
-    try (var files = Files.walk(directory.resolve("data"))) {
-        var pack = files.filter(Files::isRegularFile).max(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
-        var bytes = Files.readAllBytes(pack);
-        bytes[bytes.length / 2] ^= 1;
-        Files.delete(pack);
-        Files.write(pack, bytes);
-        return String.valueOf(pack.getFileName());
+    public static String damageLargestPack(Path directory) throws IOException {
+        try (var files = Files.walk(directory.resolve("data"))) {
+            var pack = files.filter(Files::isRegularFile)
+                    .max(Comparator.comparingLong(file -> file.toFile().length()))
+                    .orElseThrow();
+            var bytes = Files.readAllBytes(pack);
+            bytes[bytes.length / 2] ^= 1;
+            Files.delete(pack);
+            Files.write(pack, bytes);
+            return String.valueOf(pack.getFileName());
+        }
     }
-}
 
-private static void addKey(Path directory, String password) throws IOException, GeneralSecurityException {
+    private static void addKey(Path directory, String password) throws IOException, GeneralSecurityException {
         var key = derive(PASSWORD);
         var master = Map.of(
                 "encrypt",

@@ -1,25 +1,26 @@
 package io.stackctl.node.backup.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.stackctl.backup.RepositoryDamage;
-import java.time.Instant;
-import io.stackctl.wire.proto.BackupRepositorySecrets;
-import org.junit.jupiter.api.Test;
+import io.stackctl.cluster.BackupRepository;
+import io.stackctl.cluster.BackupStatus;
+import io.stackctl.cluster.Change;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.ProcessCluster;
-import java.util.Random;
-import java.util.Optional;
-import io.stackctl.cluster.BackupStatus;
-import org.junit.jupiter.api.io.TempDir;
-import io.stackctl.cluster.BackupRepository;
-import io.stackctl.cluster.Change;
-import io.stackctl.node.backup.restic.TestRepository;
 import io.stackctl.node.backup.restic.Restic;
+import io.stackctl.node.backup.restic.TestRepository;
+import io.stackctl.wire.proto.BackupRepositorySecrets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The scheduled read-back, with a real scheduler and restic. */
 class ReadBackTest {
@@ -39,9 +40,15 @@ class ReadBackTest {
 
         try (var cluster = new ProcessCluster(directory)) {
             cluster.upgradeAgent();
-            Await.until("the format is current", Duration.ofMinutes(1), () -> RepositoryDamage.canBeStored(cluster.state()));
-            var repository = new OpenRepository("nas", BackupRepositorySecrets.newBuilder().setForNodes(access).build());
-            cluster.commitElsewhere(new Change.PutBackupRepository(repository.toEncryptedRecord(cluster.state(), "id", BackupRepository.Mode.APPEND_ONLY, Optional.empty())));
+            Await.until(
+                    "the format is current",
+                    Duration.ofMinutes(1),
+                    () -> RepositoryDamage.canBeStored(cluster.state()));
+            var repository = new OpenRepository(
+                    "nas",
+                    BackupRepositorySecrets.newBuilder().setForNodes(access).build());
+            cluster.commitElsewhere(new Change.PutBackupRepository(repository.toEncryptedRecord(
+                    cluster.state(), "id", BackupRepository.Mode.APPEND_ONLY, Optional.empty())));
 
             assertThat(checkOn(day + 1, cluster).failure()).isEmpty();
 
@@ -55,9 +62,19 @@ class ReadBackTest {
     }
 
     private static BackupStatus checkOn(int day, ProcessCluster cluster) {
-        var due = new BackupStatus("nas", CHECK, "", "20 5 * * *", Optional.of(Instant.EPOCH.plus(Duration.ofDays(day))), Optional.empty(), Optional.empty());
+        var due = new BackupStatus(
+                "nas",
+                CHECK,
+                "",
+                "20 5 * * *",
+                Optional.of(Instant.EPOCH.plus(Duration.ofDays(day))),
+                Optional.empty(),
+                Optional.empty());
         cluster.commitElsewhere(new Change.PutBackupStatus(due));
-        Await.until("the check has run", Duration.ofMinutes(1), () -> !cluster.state().backupStatuses().get(due.key()).equals(Optional.of(due)));
+        Await.until(
+                "the check has run",
+                Duration.ofMinutes(1),
+                () -> !cluster.state().backupStatuses().get(due.key()).equals(Optional.of(due)));
         return cluster.state().backupStatuses().get(due.key()).orElseThrow();
     }
 }
