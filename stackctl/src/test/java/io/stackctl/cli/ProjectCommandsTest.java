@@ -126,6 +126,10 @@ class ProjectCommandsTest {
         assertThat(run("stop -d").err()).contains("cannot read the project's name");
         assertThat(cluster.operations.requested).isEmpty();
         assertThat(run("stop -d demo_web").code()).isZero();
+        assertThat(run("run -d db").err()).contains("stackctl validate --project", "db:latest");
+        assertThat(run("validate --project").code()).isEqualTo(1);
+        assertThat(run("run -d db:latest").code()).isZero();
+        assertThat(run("run -d demo_db").code()).isZero();
     }
 
     @Test

@@ -129,6 +129,50 @@ class ProjectServicesTest {
     }
 
     @Test
+    void runAddsAnInactiveServiceWithoutReplicasAndChangesNoOther() throws IOException {
+        write(SHOP.replace("profiles: [tools]", "profiles: [tools], depends_on: [web], ports: ['8080:80']"));
+        run(0, UP);
+        run(0, "stop");
+        variables.put("TAG", "2");
+        run(0, "run -d --name alone --no-deps tool");
+        assertThat(running("db")).isEmpty();
+        assertThat(run(0, "run -d --name once tool").out()).isEqualTo("once\n");
+        assertThat(services())
+                .contains("db,app:1,1/1", "web,app:1,1/1", "tool,app:2,0/0")
+                .anyMatch(line -> line.startsWith("once,app:2,"));
+        assertThat(service("mail").stopped()).isTrue();
+        assertThat(service("tool").ports()).isEmpty();
+        assertThat(run(0, "history").out()).containsOnlyOnce("run tool");
+    }
+
+    @Test
+    void runBeforeTheFirstDeployDoesNotSkipThePreDeployCommand() throws IOException {
+        write("""
+                services:
+                  web: {<<: *app, x-pre-deploy: [migrate]}
+                  job: {image: 'app:1', deploy: {mode: replicated-job}}
+                """);
+        run(0, "run -d web");
+        run(0, "run -d job");
+        assertThat(cluster.state().tasks().of(service("job").id()).values()).isEmpty();
+        assertThat(cluster.state().services().values()).noneMatch(Service::preDeploy);
+        run(0, UP + " -d");
+        assertThat(cluster.state().services().values()).anyMatch(Service::preDeploy);
+    }
+
+    @Test
+    void runNeverTakesAServiceThatItCannotAddForAnImage() throws IOException {
+        write(
+                "services: {agent: {image: 'app:1', profiles: [tools], environment: ['KEY=${KEY:?}'], deploy: {mode: global, update_config: {monitor: 1ms}}}}");
+        assertThat(run(1, "run -d agent").err()).contains("KEY");
+        variables.put("KEY", "1");
+        assertThat(run(1, "run -d agent").err()).contains("global service", "deploy the service first", "agent:latest");
+        assertThat(run(0, "run -d agent:latest").out()).startsWith("run-run-");
+        run(0, UP + " --service agent");
+        assertThat(run(0, "run -d agent").out()).startsWith("shop_agent-run-");
+    }
+
+    @Test
     void aPartialDeployIsARevisionThatLeavesOtherServicesAlone() {
         run(0, UP + " --service web");
         assertThat(services()).containsExactly("db,app:1,1/1", "web,app:1,1/1");

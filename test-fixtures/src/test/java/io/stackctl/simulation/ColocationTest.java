@@ -50,6 +50,29 @@ class ColocationTest {
         assertThat(nodes("worker")).hasSize(3);
     }
 
+    /** {@code run} deploys the service of an inactive profile like this. */
+    @Test
+    void runsOfAServiceWithoutReplicasJoinItsPeer() {
+        converges("vpn good:1 replicas=1");
+        var before = ids("vpn");
+        converges("vpn good:1 replicas=1", "web good:2 replicas=0 with=vpn joins=vpn");
+        run(new OperatorCommand.Run("a", "web", "good"), new OperatorCommand.Run("a", "web", "good"));
+        assertThat(ids("vpn")).isEqualTo(before);
+        assertThat(nodes("web-run-1")).isEqualTo(nodes("web-run-2")).isEqualTo(nodes("vpn"));
+    }
+
+    @Test
+    void runsOfAServiceWithoutReplicasFindTheDataOfEarlierRuns() {
+        converges("db good:3 replicas=0 volume=data project");
+        run(new OperatorCommand.Run("a", "db", "good"));
+        run(new OperatorCommand.ChangeLeader(), new OperatorCommand.Run("a", "db", "good"));
+        converges("db good:3 replicas=1 volume=data project");
+        assertThat(nodes("db-run-1"))
+                .isEqualTo(nodes("db-run-2"))
+                .isEqualTo(nodes("db"))
+                .hasSize(1);
+    }
+
     @Test
     void aPreviewCountsTheRestOfARolloutAndTheTasksThatJoinItsContainers() {
         converges(VPN, WEB);

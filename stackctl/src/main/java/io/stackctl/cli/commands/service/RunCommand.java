@@ -215,11 +215,18 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 : OneOffTask.fromImage(image(), name("run"), overrides);
     }
 
-    /** Treats a bare name that resembles a service's name as a typo, rather than run an unrelated public image. */
+    /** Refuses a bare name that may have been meant as a service, rather than run an unrelated public image. */
     private void rejectMistypedServiceName(ClusterClient client)
             throws CommandException, ClusterException, InterruptedException {
         if (!BARE_NAME.matcher(source).matches()) {
             return;
+        }
+        try {
+            LocalProject.stack(context);
+        } catch (CommandException _) {
+            throw CommandException.error("cannot tell whether " + source
+                    + " is a service, because the project's files cannot be read; "
+                    + "check them with stackctl validate --project, or specify " + source + ":latest to run the image");
         }
         var known = client.services(Optional.empty(), List.of()).services().stream()
                 .map(ServiceState::name)
