@@ -1,6 +1,7 @@
 package io.stackctl.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.BackupStatus;
@@ -21,6 +22,7 @@ import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.NewService;
@@ -314,6 +316,27 @@ class BackupScheduleTest {
         reportAsShared("n0");
         assertThat(warnings()).containsExactly(CoverageGap.Reason.OLD_DAEMON);
         assertThat(due(30)).isEmpty();
+    }
+
+    @Test
+    void onlyASpecNamesTheHostDirectoryThatARestoreReplaces() throws RestoreRefusal {
+        repository("offsite", Optional.empty());
+        var bind = new MountSpec.Bind("/srv/db", "/db", false, Optional.empty(), false);
+        deployMount(bind, Map.of(BackupPolicy.MOUNT_LABEL + "/db", "schedule=@hourly"));
+        var snapshot = snapshot(-10, "host-path=shop_path.srv.db:/srv/elsewhere");
+        var match = new SnapshotMatcher(state)
+                .newestMatches(List.of(snapshot), Optional::of)
+                .getFirst()
+                .planned();
+        var planned = new PlannedRestore(match.volume(), match.restore().withTarget(NODE));
+        var key = service("s", "db").spec();
+        apply(List.of(new Change.PutSpec(key, state.spec(key).withMode(new Mode.Replicated(0)))));
+        assertThat(HostDestination.of(state, new BackupSources(state), planned, snapshot))
+                .contains("/srv/db");
+
+        deployMount(bind, Map.of());
+        assertThatThrownBy(() -> HostDestination.of(state, new BackupSources(state), planned, snapshot))
+                .hasMessageContaining("no service binds with x-backup");
     }
 
     @Test

@@ -123,6 +123,15 @@ class ReleasedNodesTest {
                 node.good(ClusterRestoreTest.recommended(restored, "backup restore .* shop_data"));
 
                 assertThat(node.good("exec", "shop_db", "cat", "/data/row")).isEqualTo("kept\n");
+
+                var file = node.host().directory().resolve("again.backup").toString();
+                node.good("cluster", "backup", "-o", file, passphrase);
+                node.comeBackWithoutData();
+                node.prune();
+                node.good("cluster", "restore", passphrase, "--advertise-addr", node.address(), file);
+                assertThat(node.good("exec", "shop_db", "cat", "/data/row"))
+                        .as("with its data on the host, the service runs when the command ends")
+                        .isEqualTo("kept\n");
             } finally {
                 cluster.keepLogs("released-repository");
             }

@@ -5,7 +5,11 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.NodesNamed;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.Task;
 import io.stackctl.node.limits.DisasterRecoveryLimits;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,6 +68,7 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
         var removedNodes = ForceNewCluster.otherManagers(backup, self.id());
         var state = backup.with(List.of(new Change.PutNode(self)))
                 .with(ForceNewCluster.removalChanges(backup, removedNodes, now))
+                .with(resetTasks(backup, self.id(), now))
                 .restoredAs(
                         new Revision(backup.revision().value() + DisasterRecoveryLimits.RESTORE_REVISION_BUMP),
                         backup.at());
@@ -101,6 +106,22 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
 
     public RestoredState with(List<Change> changes) {
         return new RestoredState(state.with(changes), self, removedNodes);
+    }
+
+    /**
+     * This host may have to prepare the manager's tasks again. A phase never goes back on a report, so they would count
+     * as running while they wait for a volume or an image.
+     */
+    private static List<Change> resetTasks(ClusterState backup, NodeId self, Instant now) {
+        var changes = new ArrayList<Change>();
+        for (Task task : backup.tasks().values().toList()) {
+            if (task.alive() && task.occupiesSlot() && task.node().equals(Optional.of(self))) {
+                var status = Status.of(Phase.ASSIGNED, now, "assigned")
+                        .withAnonymousVolumes(task.status().anonymousVolumes());
+                changes.add(new Change.PutTask(task.reporting(status).serving(Serving.PENDING)));
+            }
+        }
+        return changes;
     }
 
     private static List<Node> managers(ClusterState state) {
