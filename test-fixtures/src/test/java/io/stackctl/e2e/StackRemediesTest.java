@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -437,6 +438,11 @@ class StackRemediesTest {
         host.good(web(
                         "image: unstartable, deploy: {update_config: {failure_action: continue}, restart_policy: {condition: none}}")
                 + " --detach");
+        // A service is reported as down only after a grace period.
+        Await.until(
+                "doctor reports the service",
+                Duration.ofMinutes(5),
+                () -> host.output("doctor").contains("--no-trunc " + web));
         assertThat(host.follow(host.await("doctor", "--no-trunc " + web), "service ps"))
                 .contains("no such entrypoint");
     }

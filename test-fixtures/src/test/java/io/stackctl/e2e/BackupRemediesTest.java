@@ -1,0 +1,204 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.PrintedCommand;
+import io.stackctl.node.backup.restic.TestRepository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the advice about backups, with restic and a fake engine. {@link ClusterRestoreTest} has more cases. */
+@Tag("cluster")
+class BackupRemediesTest {
+    private static final String PASSPHRASE = "correct horse battery staple";
+    private static final String SCHEDULED = "x-backup: {schedule: '@yearly'}";
+
+    @TempDir
+    private static Path emptyRepository;
+
+    @TempDir
+    private Path root;
+
+    private RemedyHost a;
+    private RemedyHost b;
+    private String passphrase;
+
+    @BeforeAll
+    static void createRepository() throws Exception {
+        TestRepository.createForCluster(emptyRepository, PASSPHRASE);
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        a = new RemedyHost(root, "a");
+        b = new RemedyHost(root, "b");
+        a.init();
+        passphrase = "--passphrase-file " + a.write("passphrase", PASSPHRASE);
+        Commands.require(List.of(
+                "cp", "-r", emptyRepository.toString(), root.resolve("nas").toString()));
+    }
+
+    @AfterEach
+    void stop() {
+        Stream.of(b, a).filter(Objects::nonNull).forEach(RemedyHost::close);
+    }
+
+    private String repository() {
+        return passphrase + " nas " + root.resolve("nas");
+    }
+
+    private String shop(String settings, String data, String logs) throws IOException {
+        return a.deployment(
+                "shop",
+                "services: {db: {<<: *app, volumes: [data:/data, logs:/logs], %s}}\nvolumes: {data: {%s}, logs: {%s}}"
+                        .formatted(settings, data, logs));
+    }
+
+    /** Backs up {@code shop_data} on the host, but not {@code shop_logs}. */
+    private void backUpOn(RemedyHost host) throws IOException {
+        a.good("backup repository add " + repository());
+        host.volumes.write("shop_data", "saved");
+        a.good(shop("", SCHEDULED, "x-backup: false"));
+        a.good("backup now shop");
+        host.volumes.write("shop_data", "unsaved");
+    }
+
+    @Test
+    void aRepositoryIsAddedMadeWritableAndGivenASchedule() throws IOException {
+        String deploy = shop("", SCHEDULED, "");
+        String add = "backup repository add";
+        List<String> commands = List.of(deploy, "backup status", "backup ls", "doctor");
+        List<String> advice =
+                commands.stream().map(command -> a.await(command, add)).toList();
+        assertThat(advice)
+                .allSatisfy(
+                        message -> assertThat(PrintedCommand.in(message, add)).hasSize(3));
+        a.follow(advice.getFirst(), add, repository());
+        commands.forEach(command -> a.awaitAbsent(command, add));
+
+        assertThat(a.follow(a.refused("backup ls --repository san"), "backup repository ls"))
+                .contains("nas");
+        a.good("backup repository update --read-only nas");
+        a.unblock("backup now shop", "backup repository update", "REPOSITORY -> nas");
+
+        a.good(a.deployment("blog", "services: {db: {<<: *app, volumes: [data:/data]}}\nvolumes: {data: {}}"));
+        a.follow(a.await("doctor", "--schedule"), "backup repository update");
+        a.awaitAbsent("doctor", "--schedule");
+
+        for (String command : List.of("backup restore shp", "backup inspect shp", "backup export shop_db")) {
+            assertThat(a.follow(a.refused(command), "backup ls")).contains("shop_data");
+        }
+        assertThat(a.follow(a.refused("backup restore --cancel shop"), "backup status"))
+                .contains("shop_data");
+    }
+
+    @Test
+    void failedBackupsPrunesAndChecksAreRepeated() throws IOException {
+        backUpOn(a);
+        Files.move(root.resolve("nas"), root.resolve("unmounted"));
+        a.refused("backup now shop");
+        a.refused("backup prune");
+        Files.move(root.resolve("unmounted"), root.resolve("nas"));
+        String findings = a.output("doctor");
+        a.follow(findings, "backup now shop_data");
+        a.follow(findings, "backup prune");
+
+        Files.move(root.resolve("nas/data"), root.resolve("packs"));
+        Files.createDirectory(root.resolve("nas/data"));
+        a.refused("backup verify");
+        Files.move(root.resolve("packs"), root.resolve("nas/data"), StandardCopyOption.REPLACE_EXISTING);
+        a.follow(a.output("doctor"), "backup verify");
+
+        assertThat(a.output("doctor")).doesNotContain("stackctl backup");
+    }
+
+    @Test
+    void aMissingVolumeAndTheDataFromBeforeAReleaseAreRestored() throws IOException {
+        backUpOn(a);
+        a.good("stop shop");
+        a.volumes.remove("shop_data");
+        a.good("start --detach shop");
+        a.follow(a.await("doctor", "has disappeared"), "backup restore");
+        assertThat(a.dataOf("shop_db")).isEqualTo("saved");
+
+        a.volumes.write("shop_data", "before");
+        a.good(shop("image: 'app:2'", SCHEDULED, "x-backup: false") + " --backup");
+        a.volumes.write("shop_data", "migrated");
+        String rolledBack = a.good("rollback shop");
+        a.good("stop shop");
+        a.follow(a.follow(rolledBack, "backup restore"), "start");
+        assertThat(a.dataOf("shop_db")).isEqualTo("before");
+
+        for (int copy = 1; copy < 10; copy++) {
+            a.volumes.write("shop_data.replaced-" + copy, "old");
+        }
+        a.unblock("backup restore shop", "volume rm", "shop_data.replaced-1");
+    }
+
+    @Test
+    void aVolumeWithoutABackupIsMovedAlongOrAbandoned() throws IOException {
+        b.join(a, "worker");
+        backUpOn(a);
+        String refusal = a.refused("backup restore --node b shop");
+        a.good("backup restore shop");
+        a.follow(refusal, "volume move", "NODE -> b");
+        assertThat(b.dataOf("shop_db")).isEqualTo("saved");
+
+        a.volumes.write("shop_data", "stale");
+        b.good("swarm leave");
+        String restored = a.follow(a.await("ps --no-trunc shop", "which is down"), "backup restore", "--detach");
+        a.follow(restored, "volume forget");
+        assertThat(a.dataOf("shop_db")).isEqualTo("saved");
+    }
+
+    private String recovery() {
+        a.good("swarm leave --force");
+        return "cluster restore --repository " + root.resolve("nas") + " " + passphrase + " " + b.addresses();
+    }
+
+    @Test
+    void aRecoveredClusterAbandonsTheVolumesThatHaveNoBackup() throws IOException {
+        a.good("backup repository add " + repository());
+        a.good(a.deployment(
+                "all",
+                "services: {db: {<<: *app, volumes: [data:/data], deploy: {mode: global, %s}}}\nvolumes: {data: {x-backup: false}}"
+                        .formatted(RemedyHost.QUICK)));
+
+        a.good("backup now");
+        String recovered = b.refused(recovery() + " --timeout 1m");
+
+        assertThat(b.consult(recovered, "doctor")).contains("all_data");
+        b.follow(recovered, "backup restore --cancel");
+
+        assertThat(b.dataOf("all_db")).isEmpty();
+        a.follow(b.follow(recovered, "swarm join-token"), "swarm join", a.addresses());
+        b.awaitReady(a);
+    }
+
+    @Test
+    void aStalledRestoreIsShownAndCanceled() throws IOException {
+        backUpOn(a);
+
+        String timeout = b.refused(recovery() + " --nodes 2 --timeout 1s");
+
+        String finding = b.await("doctor", "to give up the restore");
+        assertThat(b.consult(timeout, "backup status")).contains("1 of 2 nodes");
+        assertThat(b.follow(timeout, "service ls")).contains("0/1");
+        b.follow(finding, "backup restore --cancel");
+        b.follow(timeout, "volume forget shop_logs");
+        b.follow(b.await("doctor", "volume forget shop_data"), "volume forget");
+        assertThat(b.dataOf("shop_db")).isEmpty();
+    }
+}
