@@ -51,11 +51,14 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
         }
         for (var repository : writable) {
             jobs.add(onLeader(Kind.CLUSTER, repository, CLUSTER_POLICY));
+            if (RepositoryDamage.of(state, repository.name()).isPresent()) {
+                // An expired backup may be the last readable one, and a partial check cannot disprove the damage.
+                continue;
+            }
             if (repository.mode() == BackupRepository.Mode.READ_WRITE) {
                 jobs.add(onLeader(Kind.PRUNE, repository, PRUNE_POLICY));
             }
-            if (RepositoryDamage.canBeStored(state)
-                    && RepositoryDamage.of(state, repository.name()).isEmpty()) {
+            if (RepositoryDamage.canBeStored(state)) {
                 jobs.add(onLeader(Kind.CHECK, repository, CHECK_POLICY));
             }
         }

@@ -6,6 +6,7 @@ import io.stackctl.backup.BackupJob;
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.backup.BackupSources;
 import io.stackctl.backup.CoverageGap;
+import io.stackctl.backup.RepositoryDamage;
 import io.stackctl.backup.UpcomingRelease;
 import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.BackupStatus.Kind;
@@ -130,11 +131,17 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         var jobs = BackupJob.all(operation.state()).stream()
                 .filter(job -> job.source().kind() == Kind.PRUNE && names.contains(job.repository()))
                 .toList();
-        if (jobs.isEmpty()) {
+        Optional<String> damaged = names.stream()
+                .filter(name -> RepositoryDamage.of(operation.state(), name).isPresent())
+                .findFirst();
+        if (jobs.isEmpty() && damaged.isEmpty()) {
             throw Refusals.refused(
                     "the cluster deletes nothing from an append-only or read-only repository; run `restic forget` with other credentials");
         }
         run(jobs, "", UpcomingRelease.NONE);
+        if (damaged.isPresent()) {
+            throw Refusals.refused(RepositoryDamage.message(damaged.get()));
+        }
         operation.reportCommitted("Deleted the expired backups");
     }
 

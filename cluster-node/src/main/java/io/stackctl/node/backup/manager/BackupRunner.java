@@ -162,7 +162,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
     private static void prune(String name, OpenRepository repository, Operation operation)
             throws StatusException, InterruptedException {
         if (RepositoryDamage.of(operation.state(), name).isPresent()) {
-            // An expired backup may be the last readable one.
+            // The damage was found after this job was selected.
             throw Refusals.refused(RepositoryDamage.message(name));
         }
         var snapshots = repository.snapshots(operation);
