@@ -29,14 +29,11 @@ final class Benchmark {
                 case "scale" -> ScaleMeasurements.measure(table, parts);
                 case "volumes" -> VolumeMeasurements.measure(table);
                 case "backups" -> BackupMeasurements.measure(table);
-                case "incremental" -> {
-                    IncrementalMeasurements.measure(table, parts);
-                    table.keepOtherColumns(ResultPages.file(name));
-                }
+                case "incremental" -> IncrementalMeasurements.measure(table, parts);
                 default -> throw new IllegalArgumentException("no such benchmark: " + name);
             }
-            // The sizes of these benchmarks are their columns, so any selection is a complete table.
-            if (!table.commit().isEmpty() && (parts.isEmpty() || name.equals("scale") || name.equals("incremental"))) {
+            // The sizes of the scale benchmark are its columns, so any selection is a complete table.
+            if (!table.commit().isEmpty() && (parts.isEmpty() || name.equals("scale"))) {
                 table.write(ResultPages.file(name));
             }
         } catch (Exception | AssertionError failure) {

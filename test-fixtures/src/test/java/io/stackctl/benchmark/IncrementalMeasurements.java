@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -82,6 +83,10 @@ final class IncrementalMeasurements {
 
             // The mirror has the same files as the volume. It also has a snapshot, which saves a second full backup.
             var mirror = Path.of(snapshot.path("paths").path(0).asString());
+            assertThat(mirror)
+                    .as("the mirror, which a node keeps only with enough free space")
+                    .exists();
+            String key = keyId();
             long begin = System.nanoTime();
             Commands.require(
                     List.of(
@@ -94,6 +99,7 @@ final class IncrementalMeasurements {
                             repository.toString(),
                             "-p",
                             passphrase.toString(),
+                            "--key-hint=" + key,
                             "backup",
                             "--parent",
                             snapshot.path("id").asString(),
@@ -104,9 +110,12 @@ final class IncrementalMeasurements {
             Files.createFile(volume.resolve("log"));
             backUp("`backup now`, one file being written", "app_data");
             recordPause("Pause, one file being written");
+            // Stored now, so that a failure of the cleanup or of another size does not lose these results.
+            if (!table.commit().isEmpty()) {
+                table.writeColumns(ResultPages.file("incremental"));
+            }
         } finally {
             // The lab's own cleanup has too short a time limit for millions of files.
-
             Commands.require(
                     List.of(
                             "sh",
@@ -116,6 +125,23 @@ final class IncrementalMeasurements {
                             dataRoot.toString()),
                     LIMIT);
         }
+    }
+
+    /** Without it, plain restic may first try the nodes' key, which takes half a second. */
+    private String keyId() {
+        return restic("key", "list").stream()
+                .map(String::strip)
+                .filter(line -> line.startsWith("*"))
+                .map(line -> line.substring(1, line.indexOf(' ')))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private List<String> restic(String... arguments) {
+        var command = new ArrayList<>(
+                List.of("restic", "--no-cache", "-r", repository.toString(), "-p", passphrase.toString()));
+        command.addAll(List.of(arguments));
+        return Commands.output(command.toArray(String[]::new));
     }
 
     private void fill(Path volume) throws IOException {
@@ -145,16 +171,7 @@ final class IncrementalMeasurements {
 
     /** Returns the newest snapshot of the volume. */
     private JsonNode recordPause(String row) {
-        var listing = Commands.output(
-                "restic",
-                "--no-cache",
-                "-r",
-                repository.toString(),
-                "-p",
-                passphrase.toString(),
-                "snapshots",
-                "--json",
-                "--tag=service=app_files");
+        var listing = restic("snapshots", "--json", "--tag=service=app_files");
         var snapshot = JsonMapper.shared()
                 .readTree(String.join("", listing))
                 .valueStream()

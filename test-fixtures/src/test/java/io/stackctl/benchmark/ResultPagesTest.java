@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +25,22 @@ class ResultPagesTest {
     void aRowThatNoBenchmarkMeasuresIsAnError() {
         assertThatThrownBy(() -> ResultPages.generate("<!-- rows of cluster -->\n| Invented | 1 s |\n<!-- end -->"))
                 .hasMessageEndingWith("has the row: Invented");
+    }
+
+    @Test
+    void columnsAreKeptOnlyForTheSameCommit(@TempDir Path directory) throws IOException {
+        var file = directory.resolve("results.json");
+        int seconds = 0;
+        for (var run :
+                List.of(Map.entry("old", "a"), Map.entry("new", "b"), Map.entry("new", "c"), Map.entry("new", "c"))) {
+            var table = new ResultTable(run.getKey());
+            table.add("Backup", run.getValue(), Duration.ofSeconds(++seconds));
+            table.writeColumns(file);
+        }
+
+        assertThat(ResultTable.read(file).markdown())
+                .startsWith("| Measurement | b | c |")
+                .endsWith("| Backup | 2.0 s | 4.0 s |\n");
     }
 
     @Test

@@ -31,17 +31,13 @@ record ResultTable(String commit, List<Cell> cells) {
         return JsonMapper.shared().readValue(file, ResultTable.class);
     }
 
-    /** Adds the columns that an earlier run has stored for the same commit. */
-    void keepOtherColumns(Path file) {
-        if (!Files.exists(file) || !read(file).commit().equals(commit)) {
-            return;
-        }
+    /** Like {@link #write}, but keeps the other columns that the file has for the same commit. */
+    void writeColumns(Path file) throws IOException {
+        var merged = Files.exists(file) && read(file).commit().equals(commit) ? read(file) : new ResultTable(commit);
         var measured = distinct(Cell::column);
-        cells.addAll(
-                0,
-                read(file).cells().stream()
-                        .filter(cell -> !measured.contains(cell.column()))
-                        .toList());
+        merged.cells.removeIf(cell -> measured.contains(cell.column()));
+        merged.cells.addAll(cells);
+        merged.write(file);
     }
 
     /** Writes one cell per line, so that the diff of two runs is readable. */

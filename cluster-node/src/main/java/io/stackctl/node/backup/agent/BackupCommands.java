@@ -22,6 +22,8 @@ import io.stackctl.wire.proto.VolumeRestore;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -37,6 +39,7 @@ public final class BackupCommands implements VolumeBackups {
     private final UsedVolumes usedVolumes;
     private final Processes processes;
     private final BackupCache cache = new BackupCache();
+    private final CountDownLatch closed = new CountDownLatch(1);
     private final Lock pauseLock = new ReentrantLock(true);
     private final RestoreSpace restoreSpace = new RestoreSpace(cache);
 
@@ -46,13 +49,35 @@ public final class BackupCommands implements VolumeBackups {
         this.processes = processes;
     }
 
-    /** Deletes the temporary data of a daemon that was killed. If that fails, the next command does it. */
+    /**
+     * Deletes the temporary data and mirrors of an earlier daemon. It waits for the engine, because those mirrors do not
+     * give way when the disk fills. If it fails, the next command deletes them.
+     */
     @Override
     public void cleanUp() {
         try {
-            Scratch.deleteLeftovers(engine());
+            for (int attempt = 1; !deleteLeftovers() && attempt < BackupLimits.MAX_CLEANUP_ATTEMPTS; attempt++) {
+                if (closed.await(BackupLimits.CLEANUP_RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                    return;
+                }
+            }
         } catch (IOException | RuntimeFailure failure) {
             LOG.debug("cannot look for temporary backup data: {}", failure.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns false if the engine is unreachable. */
+    private boolean deleteLeftovers() throws IOException, RuntimeFailure {
+        try {
+            Scratch.deleteLeftovers(engine());
+            return true;
+        } catch (RuntimeFailure failure) {
+            if (failure.unreachable()) {
+                return false;
+            }
+            throw failure;
         }
     }
 
@@ -68,6 +93,7 @@ public final class BackupCommands implements VolumeBackups {
 
     @Override
     public void close() {
+        closed.countDown();
         cache.close();
     }
 

@@ -17,6 +17,11 @@ final class BackupLimits {
     /** How often the mirrors that are kept between backups are checked against the free space and their volumes. */
     static final Duration CACHE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
+    /** A starting daemon waits a day for the engine, to delete what the previous one left. */
+    static final Duration CLEANUP_RETRY_INTERVAL = Duration.ofSeconds(3);
+
+    static final long MAX_CLEANUP_ATTEMPTS = Duration.ofDays(1).dividedBy(CLEANUP_RETRY_INTERVAL);
+
     /** Long enough for a weekly schedule. */
     static final Duration MAX_MIRROR_IDLE_TIME = Duration.ofDays(8);
 

@@ -8,6 +8,7 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.SupervisedWork;
+import io.stackctl.node.volume.files.SwapObstacles;
 import io.stackctl.node.volume.files.TreeDigest;
 import io.stackctl.node.volume.mirror.ConsistentCopy;
 import io.stackctl.node.volume.mirror.CopyFailure;
@@ -16,8 +17,6 @@ import io.stackctl.wire.proto.BackupProgress;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.VolumeBackup;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -141,19 +140,10 @@ record FileBackup(
 
     /** A live backup reads a bind mount of the directory, in which a nested mount would be an empty directory. */
     private static void requireNoNestedMount(Path directory) throws IOException {
-        String prefix =
-                directory
-                                .toRealPath()
-                                .toString()
-                                .replace("\\", "\\134")
-                                .replace(" ", "\\040")
-                                .replace("\t", "\\011") + "/";
-        String mounts = new String(Files.readAllBytes(Path.of("/proc/self/mounts")), StandardCharsets.UTF_8);
-        for (String line : mounts.split("\n", -1)) {
-            String[] fields = line.split(" ", -1);
-            if (fields.length > 1 && fields[1].startsWith(prefix)) {
+        for (Path mount : SwapObstacles.mountsIn(directory)) {
+            if (!mount.equals(directory)) {
                 throw new IOException(
-                        "no consistent copy could be made, and a live backup would omit the file system at " + fields[1]
+                        "no consistent copy could be made, and a live backup would omit the file system at " + mount
                                 + "; make it a volume of its own");
             }
         }

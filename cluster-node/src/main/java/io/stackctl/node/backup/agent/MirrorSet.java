@@ -3,10 +3,7 @@ package io.stackctl.node.backup.agent;
 import io.stackctl.node.volume.mirror.Mirror;
 import io.stackctl.node.volume.mirror.MirrorSummary;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,7 +12,6 @@ final class MirrorSet implements AutoCloseable {
     private final Scratch scratch;
     private final Map<String, Path> sources;
     private final Map<String, Mirror> mirrors = new TreeMap<>();
-    private final List<Object> sourceInodes;
     private long diskBytes;
     private long usedAtNanos;
 
@@ -24,7 +20,6 @@ final class MirrorSet implements AutoCloseable {
         this.scratch = scratch;
         this.sources = sources;
         try {
-            this.sourceInodes = inodes(sources);
             for (var source : sources.entrySet()) {
                 mirrors.put(
                         source.getKey(),
@@ -34,14 +29,6 @@ final class MirrorSet implements AutoCloseable {
             close();
             throw failure;
         }
-    }
-
-    private static List<Object> inodes(Map<String, Path> directories) throws IOException {
-        var inodes = new ArrayList<Object>();
-        for (Path directory : directories.values()) {
-            inodes.add(Files.readAttributes(directory, "unix:dev,ino"));
-        }
-        return inodes;
     }
 
     Scratch scratch() {
@@ -99,12 +86,8 @@ final class MirrorSet implements AutoCloseable {
 
     /** Whether a volume was removed or replaced, or is no longer backed up. */
     boolean isObsolete() {
-        try {
-            return System.nanoTime() - usedAtNanos > BackupLimits.MAX_MIRROR_IDLE_TIME.toNanos()
-                    || !inodes(sources).equals(sourceInodes);
-        } catch (IOException _) {
-            return true;
-        }
+        return System.nanoTime() - usedAtNanos > BackupLimits.MAX_MIRROR_IDLE_TIME.toNanos()
+                || mirrors.values().stream().anyMatch(Mirror::isSourceGone);
     }
 
     @Override

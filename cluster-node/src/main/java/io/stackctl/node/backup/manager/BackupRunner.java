@@ -151,6 +151,10 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         try (var call = nodes.open(node, command, operation)) {
             snapshotId = operation.awaitResult(call).getSnapshot();
         }
+        if (node.equals(archive.self())) {
+            // Only another node can have other storage at the repository's location.
+            return;
+        }
         var restic = new Restic(
                 OpenRepository.of(operation.state(), job.repository()).access());
         if (!OpenRepository.run(operation, () -> restic.hasSnapshot(snapshotId))) {

@@ -163,8 +163,8 @@ public final class Restic {
     }
 
     /**
-     * Saves entries of the directory as {@code /NAME}, and returns the snapshot's ID. It reads every file, regardless
-     * of its timestamps.
+     * Saves entries of the directory as {@code /NAME}, and returns the snapshot's short ID. It reads every file,
+     * regardless of its timestamps.
      */
     public String backup(Path directory, List<String> names, List<String> tags)
             throws IOException, InterruptedException {
@@ -213,14 +213,10 @@ public final class Restic {
                 runWithLock(process, join(arguments, names), output -> BackupOutput.read(output, process.progress()));
         boolean incomplete = exit.result().code() == EXIT_INCOMPLETE;
         var saved = find(SAVED_SNAPSHOT_ID, incomplete ? exit.output() : process.requireSuccess(exit));
-        var id = list(List.of(saved)).stream()
-                .findFirst()
-                .orElseThrow(Restic::unexpectedOutput)
-                .id();
         if (incomplete
                 && !(source == Source.LIVE
                         && onlyDeletedFileErrors(exit.result().messages()))) {
-            discardIncomplete(id);
+            discardIncomplete(saved);
             if (source == Source.CHANGED_FILES) {
                 // Restic also reports an error if the last snapshot has lost data, as it has after a repair.
                 return save(process, names, tags, Source.ALL_FILES);
@@ -228,7 +224,7 @@ public final class Restic {
             throw new IOException("the backup was discarded because restic could not read all files: "
                     + AccessRules.redact(access, exit.result().summary()));
         }
-        return id;
+        return saved;
     }
 
     /**
@@ -246,7 +242,11 @@ public final class Restic {
      * Removes an incomplete snapshot, or marks it as incomplete if removal fails, as it does in an append-only
      * repository and while another backup runs.
      */
-    private void discardIncomplete(String id) throws IOException, InterruptedException {
+    private void discardIncomplete(String shortId) throws IOException, InterruptedException {
+        String id = list(List.of(shortId)).stream()
+                .findFirst()
+                .orElseThrow(Restic::unexpectedOutput)
+                .id();
         try {
             transfer.run("forget", id);
         } catch (ResticFailure failure) {

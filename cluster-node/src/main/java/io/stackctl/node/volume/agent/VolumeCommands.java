@@ -148,7 +148,11 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
         } else if (command.hasRemove()) {
             backups.discardMirror(command.getRemove());
         } else if (command.getRead().getTree()) {
-            backups.discardMirror(command.getRead().getName());
+            // The volume's services are stopped, so the move does not wait for this.
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("backup-cleanup")
+                    .start(() -> backups.discardMirror(command.getRead().getName()));
         }
     }
 

@@ -33,7 +33,7 @@ public final class SwapObstacles {
     }
 
     /** The mount points at or below the directory, as paths that start with it. */
-    static List<Path> mountsIn(Path directory) throws IOException {
+    public static List<Path> mountsIn(Path directory) throws IOException {
         Path hostRoot = Path.of(VolumeDirectory.HOST_ROOT);
         boolean throughHostRoot = directory.startsWith(hostRoot);
         Path listed = throughHostRoot ? Path.of("/").resolve(hostRoot.relativize(directory)) : directory.toRealPath();

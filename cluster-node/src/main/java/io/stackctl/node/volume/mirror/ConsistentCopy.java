@@ -99,8 +99,9 @@ public record ConsistentCopy(
             boolean converging = found.copyTime().compareTo(SHORT_COPY) > 0
                     && found.copyTime().multipliedBy(2).compareTo(previousCopyTime) < 0;
             if (willSettle && !activeWriters().isEmpty()) {
-                TimeUnit.NANOSECONDS.sleep(
-                        Duration.between(Instant.now(), found.settlesAt()).toNanos());
+                // The limit applies if the clock has been set back.
+                Duration remaining = Duration.between(Instant.now(), found.settlesAt());
+                TimeUnit.NANOSECONDS.sleep(Math.min(remaining.toNanos(), Mirror.CTIME_MARGIN.toNanos()));
             } else if (!allSettled && !converging) {
                 return pass;
             }

@@ -12,6 +12,7 @@ record FileStatus(
         long inode,
         long size,
         long allocatedBytes,
+        long birthNanos,
         Instant ctime,
         long mtimeSeconds,
         int mtimeNanos,
@@ -31,6 +32,7 @@ record FileStatus(
                 struct.getLong(32),
                 struct.getLong(40),
                 512 * struct.getLong(48),
+                struct.getLong(80) * 1_000_000_000 + struct.getInt(88),
                 Instant.ofEpochSecond(struct.getLong(96), struct.getInt(104)),
                 struct.getLong(112),
                 struct.getInt(120),
@@ -54,9 +56,9 @@ record FileStatus(
         return mode & ~TYPE_MASK;
     }
 
-    /** A hash that all hard links of a file share. */
+    /** A hash that all hard links of a file share. The birth time, where there is one, reveals a reused inode number. */
     long identity() {
-        return LongTable.hash(LongTable.hash(0, device), inode);
+        return LongTable.hash(LongTable.hash(LongTable.hash(0, device), inode), birthNanos);
     }
 
     /** A hash that changes when the file is modified or replaced. */

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 
@@ -17,13 +18,16 @@ public final class Mirror implements AutoCloseable {
     static final long ROOT_KEY = 0;
 
     /** How old a ctime must be to be trusted. Allows for coarse timestamps, and for a write that has set the ctime but not yet stored its data. */
-    private static final Duration CTIME_MARGIN = Duration.ofSeconds(2);
+    static final Duration CTIME_MARGIN = Duration.ofSeconds(2);
 
     private final Path source;
     private final Path copy;
 
     /** Has a name for each file with hard links, so that a pass can link to it without knowing its other names. */
     private final Path links;
+
+    /** Empty if the source may be network storage, on which any call can block forever. */
+    private final OptionalLong sourceIdentity;
 
     private final Duration margin;
     private final MirrorIndex index;
@@ -39,7 +43,27 @@ public final class Mirror implements AutoCloseable {
         this.copy = Files.createDirectory(copy);
         this.links = Files.createDirectory(copy.resolveSibling(".links-" + UUID.randomUUID()));
         this.margin = margin;
+        this.sourceIdentity = identityIfLocal(source, copy);
         this.index = new MirrorIndex();
+    }
+
+    private static OptionalLong identityIfLocal(Path source, Path copy) throws IOException {
+        try (var libc = new Libc();
+                var from = OpenFile.root(libc, source);
+                var to = OpenFile.root(libc, copy)) {
+            long type = from.fileSystemType();
+            boolean local = type == to.fileSystemType() || MirrorPass.MMAP_TRACKING_FILE_SYSTEMS.contains(type);
+            return local ? OptionalLong.of(from.status().identity()) : OptionalLong.empty();
+        }
+    }
+
+    /** Whether the source is known to have been removed or replaced. */
+    public boolean isSourceGone() {
+        try {
+            return sourceIdentity.isPresent() && !sourceIdentity.equals(identityIfLocal(source, copy));
+        } catch (IOException _) {
+            return true;
+        }
     }
 
     /** {@code progress} receives the length of each block that is read. */

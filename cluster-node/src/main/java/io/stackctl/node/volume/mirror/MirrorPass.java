@@ -11,7 +11,7 @@ import java.util.Set;
 /** One walk that updates a mirror. An unchanged file costs one system call. An interrupted pass leaves the index valid. */
 final class MirrorPass {
     /** The magic numbers of ext4, XFS and btrfs, on which ctime is known to reflect writes through mmap. */
-    private static final Set<Long> MMAP_TRACKING_FILE_SYSTEMS = Set.of(0xef53L, 0x58465342L, 0x9123683eL);
+    static final Set<Long> MMAP_TRACKING_FILE_SYSTEMS = Set.of(0xef53L, 0x58465342L, 0x9123683eL);
 
     private static final int MAX_PATH_BYTES = 4096;
 

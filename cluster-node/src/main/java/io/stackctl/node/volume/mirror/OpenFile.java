@@ -16,6 +16,7 @@ record OpenFile(Libc libc, long descriptor) implements AutoCloseable {
     private static final int AT_SYMLINK_NOFOLLOW = 0x100;
     private static final int AT_REMOVEDIR = 0x200;
     private static final int STATX_BASIC_STATS = 0x7ff;
+    private static final int STATX_BTIME = 0x800;
     private static final int O_RDWR = 02;
     private static final int O_CREAT = 0100;
     private static final int O_CLOEXEC = 02000000;
@@ -77,7 +78,7 @@ record OpenFile(Libc libc, long descriptor) implements AutoCloseable {
                 descriptor,
                 libc.string(name),
                 AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH,
-                STATX_BASIC_STATS,
+                STATX_BASIC_STATS | STATX_BTIME,
                 libc.buffer.address());
         if (result == -Libc.ENOENT) {
             return Optional.empty();

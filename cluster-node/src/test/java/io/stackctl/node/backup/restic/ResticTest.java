@@ -76,8 +76,10 @@ class ResticTest {
         assertThat(restic.snapshots(List.of())).isEmpty();
         var first = restic.backup(root, List.of("-file"), List.of("a=1", "b=1"));
         var second = restic.backupChanged(root, List.of("-file"), List.of("a=1"));
-        assertThat(restic.snapshots(List.of("a=1", "b=1")))
-                .containsExactly(new Restic.Snapshot(first, List.of("a=1", "b=1")));
+        assertThat(restic.snapshots(List.of("a=1", "b=1"))).singleElement().satisfies(snapshot -> {
+            assertThat(snapshot.id()).hasSize(64).startsWith(first);
+            assertThat(snapshot.tags()).containsExactly("a=1", "b=1");
+        });
         restic.restore(first, root.resolve("out"));
         assertThat(root.resolve("out/-file")).hasContent("one");
         restic.forget(List.of(first));

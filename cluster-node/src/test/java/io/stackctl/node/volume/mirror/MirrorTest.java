@@ -221,6 +221,19 @@ ln -s "$name//ä/" link; ln -s . self; mkfifo pipe; echo x > program; chmod 4755
         assertThat(mirror.isIntact()).isFalse();
     }
 
+    /** ext4 gives the new directory the inode number of the old one. */
+    @Test
+    void aSourceThatWasCreatedAgainIsGone() throws Exception {
+        assumeReliableTimestamps();
+        awaitMargin();
+        shell("touch file; rm file");
+        assertThat(mirror.isSourceGone()).isFalse();
+        Files.delete(root.resolve("live"));
+        assertThat(mirror.isSourceGone()).isTrue();
+        Files.createDirectory(root.resolve("live"));
+        assertThat(mirror.isSourceGone()).isTrue();
+    }
+
     @Test
     void aDirectoryThatContainsItsCopyIsRefused() throws Exception {
         try (var nested = new Mirror(root, root.resolve("inner"))) {

@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -379,6 +380,20 @@ docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
     }
 
     @Test
+    void oldMirrorsAreDeletedWhenTheEngineStartsAfterTheDaemon(@TempDir Path directory) throws Exception {
+        Path mirror = Files.createDirectory(engine.dataRoot().resolve("stackctl-scratch-" + UUID.randomUUID() + "-1"));
+        Path socket = directory.resolve("socket");
+        try (var early = new DockerRuntime(URI.create("unix://" + socket), OWNER)) {
+            var cleanup =
+                    Thread.ofPlatform().daemon().start(new BackupCommands(early, used, new KernelProcesses())::cleanUp);
+            Await.until("the cleanup waits", LIMIT, () -> cleanup.getState() == Thread.State.TIMED_WAITING);
+            Files.createSymbolicLink(socket, Path.of(URI.create(engine.host()).getPath()));
+            assertThat(cleanup.join(LIMIT)).isTrue();
+        }
+        assertThat(mirror).doesNotExist();
+    }
+
+    @Test
     void onlyASuccessfulDumpWithOutputIsSaved() throws Exception {
         var container = run("", "sleep 999");
         var leader = new Leader(false);
@@ -423,7 +438,7 @@ docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
                 leader);
         return new Restic(repository)
                 .snapshots(List.of()).stream()
-                        .filter(snapshot -> snapshot.id().equals(leader.result.getSnapshot()))
+                        .filter(snapshot -> snapshot.id().startsWith(leader.result.getSnapshot()))
                         .findFirst()
                         .orElseThrow();
     }
