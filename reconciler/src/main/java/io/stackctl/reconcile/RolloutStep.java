@@ -89,14 +89,12 @@ final class RolloutStep {
     private boolean withdrawReplacements() {
         boolean withdrawn = false;
         for (SlotRolloutState slot : slots.all()) {
-            if (slot.stage() != SlotRolloutState.Stage.IN_WORK
-                    || slot.evidence() != SlotRolloutState.Evidence.NONE
-                    || !Replacement.hasServingTask(draft, slot.place())) {
+            if (slot.stage() != SlotRolloutState.Stage.IN_WORK || slot.evidence() != SlotRolloutState.Evidence.NONE) {
                 continue;
             }
             List<Task> tasks = slot.place().occupants();
             boolean replacesOldTask = tasks.size() > 1 && OutdatedTasks.isOutdated(draft, service, tasks.getFirst());
-            if (replacesOldTask) {
+            if (replacesOldTask && Replacement.isServing(draft, tasks.getFirst())) {
                 // A task that must not run twice stays in the history, which keeps the rollout from repeating it.
                 boolean repeatable = Retry.canReschedule(draft.spec(service).restart(), tasks.getLast());
                 draft.put(TaskShutdown.begin(draft, tasks.getLast(), repeatable ? Desired.REMOVE : Desired.SHUTDOWN));

@@ -12,6 +12,7 @@ import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Defaults;
+import io.stackctl.spec.Restart;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -184,11 +185,17 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 Optional.empty());
     }
 
-    /** The newest ended task that this rollout created in the slot, and that was not withdrawn. */
+    /**
+     * The newest ended task that this rollout created in the slot, and that was not removed. A withdrawn task that must
+     * not run twice counts while it is still stopping.
+     */
     private static Optional<Task> lastAttempt(TickDraft draft, Service service, Progress.Rolling rolling, Place place) {
         Optional<Task> lastAttempt = Optional.empty();
         for (var task : place.tasks()) {
-            if (!task.alive()
+            boolean stopsForGood = !task.occupiesSlot()
+                    && draft.spec(service).restart().condition() == Restart.Condition.NONE
+                    && place.isOccupied();
+            if ((!task.alive() || stopsForGood)
                     && task.desired() != Desired.REMOVE
                     && RolloutMonitor.createdByRollout(draft, service, rolling, task)) {
                 lastAttempt = Optional.of(task);

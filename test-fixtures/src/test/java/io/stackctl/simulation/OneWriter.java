@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Two services never write one volume on one node at the same time, unless the operator asked for both. */
 final class OneWriter implements Invariant {
-    private record Writer(NodeId node, ServiceSpec spec) {}
+    private record Writer(NodeId node, Slot slot, ServiceSpec spec) {}
 
     private record Pair(String volume, String service, String other) {}
 
@@ -76,27 +77,28 @@ final class OneWriter implements Invariant {
         var view = agent.view;
         view.tasks()
                 .get(key)
-                .map(task -> view.spec(task.spec()))
-                .filter(spec -> written(spec).findAny().isPresent())
-                .ifPresent(spec -> started(world, node, key, spec));
+                .map(task -> new Writer(node, task.slot(), view.spec(task.spec())))
+                .filter(writer -> written(writer.spec()).findAny().isPresent())
+                .ifPresent(writer -> started(world, key, writer));
     }
 
-    private void started(World world, NodeId node, TaskKey key, ServiceSpec spec) {
+    private void started(World world, TaskKey key, Writer writer) {
         processes.entrySet().removeIf(entry -> !isRunning(world, entry.getKey(), entry.getValue()));
         processes.forEach((otherKey, other) -> {
-            if (other.node().equals(node) && !otherKey.service().equals(key.service())) {
-                check(spec, other.spec());
+            if (other.node().equals(writer.node()) && !otherKey.service().equals(key.service())) {
+                check(writer.spec(), other.spec(), writer.slot().equals(other.slot()));
             }
         });
-        processes.put(key, new Writer(node, spec));
+        processes.put(key, writer);
     }
 
-    private void check(ServiceSpec spec, ServiceSpec other) {
+    private void check(ServiceSpec spec, ServiceSpec other, boolean sameSlot) {
         if (runsBeside(spec) || runsBeside(other)) {
             return;
         }
         written(spec)
                 .map(mount -> mount.name().orElseThrow())
+                .filter(volume -> sameSlot || !volume.contains("{{.Task.Slot}}"))
                 .filter(volume -> written(other)
                         .anyMatch(mount -> mount.name().orElseThrow().equals(volume)))
                 .forEach(volume -> Violation.unless(

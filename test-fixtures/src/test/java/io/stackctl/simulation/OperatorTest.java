@@ -3,6 +3,7 @@ package io.stackctl.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.node.io.Strings;
+import io.stackctl.plan.ServiceOperations.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,22 @@ class OperatorTest {
                 new Coverage());
 
         assertThat(world.coverage.counted()).containsKey("exit RolledBack");
+    }
+
+    /** With this seed, one slot of the rollback fails just as the other takes over from a task that never served. */
+    @Test
+    void aReplacementIsNotWithdrawnForATaskThatDoesNotServe() {
+        var api = "api %s lifecycle one-shot no-restart start-first";
+        var world = OperatorScenario.run(
+                8343,
+                List.of(
+                        new OperatorCommand.Wait(4809),
+                        ReleaseSteps.deploy(ReleaseSteps.file("a", api.formatted("late:3")), 0),
+                        ReleaseSteps.deploy(ReleaseSteps.file("a", api.formatted("hanging:4")), 1),
+                        new OperatorCommand.Operate(Operation.PROMOTE, "a", "")),
+                new Coverage());
+
+        assertThat(world.coverage.counted()).containsKey("exit Failed");
     }
 
     @Test
