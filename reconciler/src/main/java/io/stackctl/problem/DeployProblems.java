@@ -10,6 +10,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
+import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.List;
@@ -43,12 +44,14 @@ final class DeployProblems {
 
     private void checkRelease(Release release) {
         StackRevision revision = release.revision();
+        StackRevision lastDeploy =
+                RunTemplates.beforeRuns(state, release.stack()).current().orElseThrow();
         // The history may be too short to retain the failed revision, so the rollback stands in for it.
-        if (revision.origin() instanceof RevisionOrigin.AutomaticRollback(Optional<String> failedTask)) {
+        if (lastDeploy.origin() instanceof RevisionOrigin.AutomaticRollback(Optional<String> failedTask)) {
             report(
                     release,
-                    revision.number() - 1,
-                    revision.message() + taskError(release.services().toList(), failedTask));
+                    lastDeploy.number() - 1,
+                    lastDeploy.message() + taskError(release.services().toList(), failedTask));
             return;
         }
         if (revision.result() == StackRevision.Result.SETTLED) {

@@ -42,6 +42,8 @@ class RecommendedCommandsTest {
             "12345678",
             "RollbackText.java:id",
             "12345678",
+            "RunTemplate.java:service.shortName()",
+            "web",
             "SwarmCalls.java:command",
             "init");
 

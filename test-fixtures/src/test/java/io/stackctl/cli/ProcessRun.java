@@ -19,8 +19,13 @@ public record ProcessRun(int code, String out, String err) {
     }
 
     static ProcessRun with(ProcessCluster cluster, Map<String, String> variables, String... arguments) {
+        return with(cluster, variables, new ByteArrayOutputStream(), arguments);
+    }
+
+    /** {@code err} receives the error output as it is written. */
+    static ProcessRun with(
+            ProcessCluster cluster, Map<String, String> variables, ByteArrayOutputStream err, String... arguments) {
         var out = new ByteArrayOutputStream();
-        var err = new ByteArrayOutputStream();
         var terminal = new Terminal(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),

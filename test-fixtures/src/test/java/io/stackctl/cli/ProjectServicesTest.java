@@ -9,14 +9,21 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.store.LogFormat;
+import io.stackctl.problem.Problem;
+import io.stackctl.problem.ProblemKind;
+import io.stackctl.problem.Problems;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +40,8 @@ class ProjectServicesTest {
             networks: {back: {}, tools: {}}
             configs: {motd: {content: hello}, help: {content: usage}}
             """;
+    private static final String WEB_AND_TOOL =
+            "services: {web: {<<: *app, scale: 2}, tool: {<<: *app, profiles: [tools]}}";
     private static final String UP = "deploy --project --resolve-image never --timeout 60s";
 
     @TempDir
@@ -143,6 +152,88 @@ class ProjectServicesTest {
         assertThat(service("mail").stopped()).isTrue();
         assertThat(service("tool").ports()).isEmpty();
         assertThat(run(0, "history").out()).containsOnlyOnce("run tool");
+    }
+
+    @Test
+    void runLeavesAServiceThatOnlyADeployStarts() throws IOException {
+        write(WEB_AND_TOOL);
+        run(0, UP);
+        run(0, "run -d tool");
+        assertThat(run(0, UP + " --prune").out()).doesNotContain("Removing service shop_tool\n");
+        assertThat(services()).contains("tool,app:1,0/0");
+        assertThat(problems()).noneMatch(problem -> problem.stack().equals("shop"));
+        for (String line : List.of("scale tool=1", "restart tool")) {
+            assertThat(run(1, line).err()).contains("stackctl deploy --project --service tool");
+        }
+        run(0, UP + " --service tool");
+        assertThat(services()).contains("tool,app:1,1/1");
+    }
+
+    private List<Problem> problems() {
+        return Problems.of(cluster.state(), Instant.now()).active();
+    }
+
+    private List<StackRevision> history() {
+        return cluster.state().stacks().values().toList().getFirst().revisions();
+    }
+
+    @Test
+    void runKeepsTheFailureActionOfARollingRelease() throws IOException {
+        write(WEB_AND_TOOL.replace("scale: 2", "deploy: {update_config: {monitor: 1h}}"));
+        run(0, UP + " -d --on-failure keep");
+        var tool = CompletableFuture.supplyAsync(() -> ProcessRun.with(cluster, variables, "run", "-d", "tool"));
+        Await.until("run has deployed", Duration.ofMinutes(1), () -> history().size() == 2);
+        assertThat(history().getLast().onFailure()).contains(StackRevision.OnFailure.KEEP);
+        run(0, "service rm shop_web");
+        tool.join();
+    }
+
+    @Test
+    void runAddsNoServiceToAStackThatIsNoProject() throws IOException {
+        write(WEB_AND_TOOL.replace(", scale: 2", ""));
+        run(0, "deploy -d --resolve-image never -c " + variables.get("COMPOSE_FILE") + " shop");
+        assertThat(run(1, "run -d tool").err()).contains("without --project");
+    }
+
+    @Test
+    void runLeavesAConcurrentDeployAlone() throws IOException {
+        write(WEB_AND_TOOL);
+        run(0, UP);
+        variables.put("TAG", "2");
+        assertThat(runToolDuring(UP + " --canary 1")).contains("canary");
+        assertThat(run(1, "run -d tool").err()).contains("canary");
+        run(0, "promote shop");
+        assertThat(runToolDuring(UP + " --service tool")).contains("deployed in the meantime");
+        assertThat(services()).contains("tool,app:2,1/1");
+    }
+
+    /** Runs the deploy just before {@code run} asks for the stack's lock, and returns the error of {@code run}. */
+    private String runToolDuring(String deploy) {
+        var err = new ByteArrayOutputStream() {
+            private boolean deployed;
+
+            @Override
+            public void flush() {
+                if (!deployed && toString(StandardCharsets.UTF_8).contains("Preparing")) {
+                    deployed = true;
+                    run(0, deploy);
+                }
+            }
+        };
+        var result = ProcessRun.with(cluster, variables, err, "run", "-d", "tool");
+        assertThat(result.code()).as("%s", result).isEqualTo(1);
+        return result.err();
+    }
+
+    @Test
+    void runResolvesNoFailedDeploy() throws IOException {
+        write(WEB_AND_TOOL);
+        run(0, UP);
+        variables.put("TAG", "missing");
+        run(3, UP + " --on-failure rollback");
+        variables.remove("TAG");
+        run(0, "run -d tool");
+        assertThat(problems()).anyMatch(problem -> problem.kind() == ProblemKind.DEPLOY_FAILED);
     }
 
     @Test

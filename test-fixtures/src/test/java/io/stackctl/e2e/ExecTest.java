@@ -339,6 +339,14 @@ class ExecTest {
     }
 
     @Test
+    void aRunWithEndlessOutputEndsAfterItsReader() throws IOException {
+        var ended = host.shell("{ stackctl run --name endless demo_web cat /dev/zero; echo code $? >&2; } | head -c 3");
+        assertThat(ended.output()).as(ended.errors()).hasSize(3);
+        assertThat(ended.errors()).contains("stdout was closed", "code 1");
+        assertThat(host.query("service", "ls").output()).doesNotContain("endless");
+    }
+
+    @Test
     void anImageThatIsNotThereEndsARunWithTheReason() {
         var run = host.query("run", "test/nothing:1", "true");
         assertThat(run.code()).as(run.all()).isEqualTo(1);

@@ -49,6 +49,21 @@ public final class Requests {
                     settings);
         }
 
+        public Deploy withSettings(DeploySettings other) {
+            return new Deploy(
+                    stack,
+                    secrets,
+                    configs,
+                    prune,
+                    resolveImage,
+                    allowPending,
+                    author,
+                    message,
+                    gitRevision,
+                    registryAuth,
+                    other);
+        }
+
         public Deploy withMessage(String other) {
             return new Deploy(
                     stack,

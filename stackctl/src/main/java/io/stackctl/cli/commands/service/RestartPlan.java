@@ -8,6 +8,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayDeque;
@@ -89,7 +90,9 @@ final class RestartPlan {
 
     /** Running a job, a one-off command or a profile's tool again can change data, so the user must ask for that. */
     private boolean restartsUnnamed(ServiceState service) {
-        if (service.spec().mode().job() || RunOnce.source(service.spec()).isPresent()) {
+        if (service.spec().mode().job()
+                || RunOnce.source(service.spec()).isPresent()
+                || RunTemplates.isTemplate(service.spec())) {
             return false;
         }
         Set<String> inactive = inactiveByStack.computeIfAbsent(
@@ -99,6 +102,7 @@ final class RestartPlan {
 
     /** A restart gives every task the newest spec, so it must not complete an update that a user holds back. */
     static void requireRestartable(ServiceState state) throws CommandException {
+        RunTemplate.requireRealService(state);
         Service service = state.service();
         String refusal = "cannot restart service " + state.name();
         if (state.spec().schedule().isPresent()) {

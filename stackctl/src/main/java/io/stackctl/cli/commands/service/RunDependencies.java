@@ -12,6 +12,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.ServiceOperations;
+import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
@@ -74,7 +75,7 @@ final class RunDependencies {
     private Optional<ServiceState> fetch(String name) throws ClusterException, InterruptedException {
         return client.tasks(Optional.of(stack), List.of()).services().stream()
                 .filter(state -> state.name().equals(name) && !state.service().removing())
-                .filter(state -> state.spec().schedule().isEmpty() && !RunTemplate.hasNoReplicas(state.spec()))
+                .filter(state -> state.spec().schedule().isEmpty() && !RunTemplates.hasNoReplicas(state.spec()))
                 .findFirst();
     }
 

@@ -15,6 +15,9 @@ import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressPrinters;
 import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -28,9 +31,6 @@ import java.util.TreeMap;
  * its networks, secrets and files. Services that are already deployed stay as they are.
  */
 final class RunTemplate {
-    /** A container label, so that the service's first real deploy changes the container and runs its pre-deploy command. */
-    private static final String LABEL = "io.stackctl.run-template";
-
     private final CommandContext context;
     private final ClusterClient client;
     private final String stack;
@@ -51,7 +51,7 @@ final class RunTemplate {
             CommandContext context, ClusterClient client, String name, Optional<ServiceState> live)
             throws CommandException, ClusterException, InterruptedException {
         String shortName = name.replace('.', '-');
-        if ((live.isPresent() && !isTemplate(live.get().spec()))
+        if ((live.isPresent() && !RunTemplates.isTemplate(live.get().spec()))
                 || !LocalProject.serviceNames(context).contains(shortName)) {
             return Optional.empty();
         }
@@ -59,21 +59,28 @@ final class RunTemplate {
                 new RunTemplate(context, client, LocalProject.stack(context).orElseThrow(), shortName));
     }
 
+    private Optional<Stack> fetchStack() throws ClusterException, InterruptedException {
+        return client.stacks().stream()
+                .map(summary -> summary.stack())
+                .filter(found -> found.name().equals(stack))
+                .findFirst();
+    }
+
     /** Empty if the stack does not exist. */
     private Optional<List<ServiceState>> fetchServices() throws ClusterException, InterruptedException {
-        if (client.stacks().stream().noneMatch(summary -> summary.stack().name().equals(stack))) {
+        if (fetchStack().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(client.services(Optional.of(stack), List.of()).services());
     }
 
-    private static boolean isTemplate(ServiceSpec spec) {
-        return spec.container().labels().containsKey(LABEL) && hasNoReplicas(spec);
-    }
-
-    static boolean hasNoReplicas(ServiceSpec spec) {
-        return spec.mode().equals(new Mode.Replicated(0))
-                || (spec.mode() instanceof Mode.ReplicatedJob job && job.completions() == 0);
+    /** A template lacks the service's ports, schedule and pre-deploy command, so it must not get tasks. */
+    static void requireRealService(ServiceState service) throws CommandException {
+        if (RunTemplates.isTemplate(service.spec())) {
+            throw CommandException.error("service " + service.name()
+                    + " is only prepared for one-off commands; start it with: stackctl deploy --project --service "
+                    + service.shortName());
+        }
     }
 
     String serviceName() {
@@ -83,7 +90,7 @@ final class RunTemplate {
     /** Returns once the template is deployed and, if requested, its dependencies are up. */
     void deploy(boolean withDependencies, boolean registryAuth)
             throws CommandException, ClusterException, InterruptedException {
-        requireDeployable();
+        requireDeployable(deployed.orElse(List.of()));
         StackInput input = StackInput.ofProjectServices(List.of(shortName), withDependencies);
         Requests.Deploy request = request(input, registryAuth);
         List<ServiceSpec> missing = request.stack().services().stream()
@@ -110,8 +117,7 @@ final class RunTemplate {
         apply(input, request);
     }
 
-    private void requireDeployable() throws CommandException {
-        List<ServiceState> services = deployed.orElse(List.of());
+    private void requireDeployable(List<ServiceState> services) throws CommandException {
         if (!services.isEmpty()
                 && services.stream().noneMatch(state -> state.spec().labels().containsKey(ProjectLifecycle.LABEL))) {
             throw notDeployed("stack " + stack + " was deployed without --project");
@@ -133,7 +139,7 @@ final class RunTemplate {
 
     private static boolean isDeployed(String name, Optional<List<ServiceState>> services) {
         return services.orElse(List.of()).stream()
-                .anyMatch(state -> state.name().equals(name) && !isTemplate(state.spec()));
+                .anyMatch(state -> state.name().equals(name) && !RunTemplates.isTemplate(state.spec()));
     }
 
     private Requests.Deploy request(StackInput input, boolean registryAuth)
@@ -157,7 +163,7 @@ final class RunTemplate {
             throw notDeployed("it is a global service");
         }
         var labels = new TreeMap<>(spec.container().labels());
-        labels.put(LABEL, "true");
+        labels.put(RunTemplates.LABEL, "true");
         return new ServiceSpec(
                 spec.name(),
                 spec.labels(),
@@ -176,6 +182,20 @@ final class RunTemplate {
                 spec.forceUpdate());
     }
 
+    /** Keeps the whole history, and the failure action of an unfinished release, which the new revision takes over. */
+    private Requests.Deploy inheritSettings(Requests.Deploy request) throws ClusterException, InterruptedException {
+        List<StackRevision> history = fetchStack().map(Stack::revisions).orElse(List.of());
+        if (history.isEmpty()) {
+            return request;
+        }
+        StackRevision last = history.getLast();
+        Optional<StackRevision.OnFailure> onFailure =
+                last.result() == StackRevision.Result.ROLLING ? last.onFailure() : Optional.empty();
+        return request.withSettings(new Requests.DeploySettings("", onFailure, history.size() + 1)
+                .withTimeout(request.settings().timeout())
+                .skipping(request.settings().skippedServices()));
+    }
+
     private void apply(StackInput input, Requests.Deploy request)
             throws CommandException, ClusterException, InterruptedException {
         try (var lock = client.lock(
@@ -184,12 +204,14 @@ final class RunTemplate {
                 "deploy",
                 Limits.LOCK_TIMEOUT,
                 holder -> context.printNotice("waiting: " + holder))) {
-            // The template must never replace a real service.
-            if (isDeployed(serviceName(), fetchServices())) {
+            // Another deploy may have held the lock. Its services and its canary must stay as they are.
+            Optional<List<ServiceState>> current = fetchServices();
+            requireDeployable(current.orElse(List.of()));
+            if (request.stack().services().stream().anyMatch(spec -> isDeployed(spec.name(), current))) {
                 throw deployedConcurrently();
             }
             input.checkSkippedServices(client, request);
-            var result = client.deploy(request, lock);
+            var result = client.deploy(inheritSettings(request), lock);
             result.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
             var printer = ProgressPrinters.quiet(context.terminal().err(), stack);
             ExitCode code = new DeployWait(

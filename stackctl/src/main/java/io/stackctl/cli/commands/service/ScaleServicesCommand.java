@@ -84,6 +84,9 @@ public final class ScaleServicesCommand implements Callable<Integer> {
 
     private static ServiceChangeResult scale(ClusterClient client, String name, int replicas) throws Exception {
         var live = ServiceNames.find(client, name);
+        if (replicas > 0) {
+            RunTemplate.requireRealService(live);
+        }
         var request = new Requests.Service(
                 scaled(live.spec(), replicas),
                 false,
