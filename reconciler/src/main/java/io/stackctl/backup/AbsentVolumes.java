@@ -3,6 +3,7 @@ package io.stackctl.backup;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.volume.VolumeUsers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -36,8 +37,20 @@ public final class AbsentVolumes {
         return lost.stream().map(VolumeCopy::name).distinct().toList();
     }
 
-    /** Keeps tasks from starting on the copy until {@code backup restore} fills it or is canceled. */
-    public static List<Change> hold(ClusterState state, VolumeCopy copy) {
-        return RestoreOperations.store(state, List.of(PlannedRestore.withoutBackup(state, copy)));
+    /**
+     * Keeps tasks from starting on the copy, or on a node without one, until {@code backup restore} fills it or is
+     * canceled. The copies on the other remaining nodes stay in use.
+     */
+    public static List<Change> hold(ClusterState saved, ClusterState restored, VolumeCopy copy) {
+        List<VolumeCopy> surviving = new BackupSources(saved)
+                .nodesWithCopy(copy.name()).stream()
+                        .filter(node ->
+                                !node.equals(copy.node()) && restored.nodes().contains(node))
+                        .map(node -> new VolumeCopy(copy.name(), node))
+                        .toList();
+        var changes = new ArrayList<>(RecoveryPlan.recordSurvivingCopies(restored, surviving));
+        changes.addAll(
+                RestoreOperations.store(restored.with(changes), List.of(PlannedRestore.withoutBackup(saved, copy))));
+        return changes;
     }
 }

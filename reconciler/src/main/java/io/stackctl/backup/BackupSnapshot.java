@@ -85,7 +85,11 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
      * value are replaced with {@code ?}.
      */
     public static String tag(String key, Object value) {
-        return key + "=" + value.toString().replaceAll("[,\\s\\p{Cntrl}]", "?");
+        return key + "=" + tagValue(value.toString());
+    }
+
+    static String tagValue(String text) {
+        return text.replaceAll("[,\\s\\p{Cntrl}]", "?");
     }
 
     public Kind kind() {

@@ -94,6 +94,15 @@ public final class BackupSources {
                 .findFirst();
     }
 
+    /** The specs that {@link #hostPath} can come from, including those that only a running task still has. */
+    public List<ServiceSpec> hostBinders(String name) {
+        return usesOf(name).stream()
+                .map(Use::mount)
+                .filter(DataMount::requestsHostBackup)
+                .map(DataMount::spec)
+                .toList();
+    }
+
     /** Such a copy is left out, so that it does not fail the backup of the service's volumes. */
     boolean needsNewerDaemon(VolumeCopy copy) {
         Optional<Node> node = state.nodes().get(copy.node());

@@ -18,6 +18,11 @@ public final class HostDestination {
         Optional<String> path = sources.hostPath(planned.volume());
         Optional<String> saved = snapshot.hostPath(planned.restore().directory());
         if (path.isPresent()) {
+            // A label can give any directory this name, and with it the data of a path that its stack may not bind.
+            if (!saved.equals(path.map(BackupSnapshot::tagValue))) {
+                throw new RestoreRefusal("backup " + snapshot.backupId() + " of " + planned.volume()
+                        + " was not taken from host directory " + path.get() + "; select another with --id");
+            }
             requireNoOtherUser(state, planned, path.get());
         } else if (saved.isPresent()) {
             throw new RestoreRefusal("the backup has host directory " + saved.get()

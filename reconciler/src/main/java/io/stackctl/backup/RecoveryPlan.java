@@ -31,7 +31,8 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
     public static RecoveryPlan of(
             ClusterState saved, Predicate<NodeId> lost, List<BackupSnapshot> snapshots, int minimumNodes) {
         var restores = new TreeMap<VolumeCopy, Restore>();
-        var copies = new TreeSet<>(new BackupSources(saved).copies());
+        var sources = new BackupSources(saved);
+        var copies = new TreeSet<>(sources.copies());
         saved.volumes()
                 .forEach(volume -> volume.nodes().forEach(node -> copies.add(new VolumeCopy(volume.name(), node))));
         var users = VolumeUsers.of(saved);
@@ -53,6 +54,13 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                     warnings.add("volume " + copy.name()
                             + " was deleted or abandoned after its last backup; to use that earlier data, run `stackctl backup restore --id "
                             + snapshot.shortId() + " " + copy.name() + "`");
+                    continue;
+                }
+                Optional<String> hostPath = snapshot.hostPath(copy.name());
+                if (hostPath.isPresent() && sources.hostPath(copy.name()).isEmpty()) {
+                    // Without a destination it would fail forever, and so would the volumes that were saved with it.
+                    warnings.add("host directory " + hostPath.get()
+                            + " is not restored, because no service binds it with x-backup");
                     continue;
                 }
                 restores.put(copy, planned.restore());
@@ -119,7 +127,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
     }
 
     /** Records the copies on the remaining nodes, so that no restore stops their tasks or overwrites them. */
-    private static List<Change> recordSurvivingCopies(ClusterState saved, List<VolumeCopy> copies) {
+    static List<Change> recordSurvivingCopies(ClusterState saved, List<VolumeCopy> copies) {
         var volumes = new TreeMap<String, LocalVolume>();
         copies.forEach(copy -> volumes.put(
                 copy.name(),

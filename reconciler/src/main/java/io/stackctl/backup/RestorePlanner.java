@@ -32,8 +32,12 @@ public final class RestorePlanner {
      */
     public record Options(String target, Optional<String> asStack, Optional<NodeId> node, boolean exact) {}
 
-    /** The result of planning. Every restore in it has a target node. */
-    public record Plan(List<PlannedRestore> restores, List<String> warnings) {}
+    /**
+     * The result of planning. Every restore in it has a target node.
+     *
+     * @param withoutBackup the volumes that the user expects back, but that have a copy with no matching backup
+     */
+    public record Plan(List<PlannedRestore> restores, List<String> warnings, List<String> withoutBackup) {}
 
     /** Maps names in the backup to names in the cluster. Both prefixes are empty without {@code --as}. */
     private record Renaming(String oldPrefix, String newPrefix) {
@@ -52,6 +56,7 @@ public final class RestorePlanner {
     private final List<BackupSource> sources;
     private final VolumeUsers users;
     private final SortedSet<String> warnings = new TreeSet<>();
+    private final SortedSet<String> withoutBackup = new TreeSet<>();
 
     private RestorePlanner(ClusterState state, Options options) {
         this.state = state;
@@ -93,7 +98,7 @@ public final class RestorePlanner {
             warnAboutOrigin(planned, planned.snapshotIn(snapshots).orElseThrow());
             warnIfUnmounted(planned.volume());
         }
-        return new Plan(restores, List.copyOf(warnings));
+        return new Plan(restores, List.copyOf(warnings), List.copyOf(withoutBackup));
     }
 
     private Renaming renaming(BackupSnapshot newest) throws RestoreRefusal {
@@ -377,9 +382,17 @@ public final class RestorePlanner {
                 if (!includesVolume(restores, name)) {
                     warnings.add("volume " + name + " on node " + VolumeReasons.name(state, node)
                             + " has no matching backup, and stays as it is");
+                    if (isExpectedBack(name, node)) {
+                        withoutBackup.add(name);
+                    }
                 }
             }
         }
+    }
+
+    /** A selected backup restores only what it has, and no task needs a global service's copy on a lost node. */
+    private boolean isExpectedBack(String volume, NodeId node) {
+        return !options.exact() && options.asStack().isEmpty() && !(users.isGlobal(volume) && isLost(node));
     }
 
     private boolean isInStackRestoredInPlace(BackupSource source) {

@@ -45,11 +45,19 @@ public final class Retention {
                 .toList();
         var series = new TreeMap<String, List<BackupSnapshot>>();
         var kept = new TreeSet<String>();
+        var lineStarts = new TreeMap<String, BackupSnapshot>();
         for (var snapshot : candidates) {
             for (var subject : snapshot.subjects()) {
-                if (snapshot.predatesDeletion(state, subject)) {
+                BackupSnapshot laterStart = lineStarts.get(subject.key());
+                if (laterStart != null) {
+                    // The start stays too, because it may be the only record of where the lines divide.
+                    kept.addAll(List.of(snapshot.id(), laterStart.id()));
+                } else if (snapshot.predatesDeletion(state, subject)) {
                     kept.add(snapshot.id());
                 } else {
+                    if (snapshot.tags().contains(VolumeLines.startTag(subject))) {
+                        lineStarts.put(subject.key(), snapshot);
+                    }
                     series.computeIfAbsent(subject.key(), _ -> new ArrayList<>())
                             .add(snapshot);
                 }

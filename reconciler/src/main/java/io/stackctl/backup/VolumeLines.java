@@ -45,6 +45,29 @@ public final class VolumeLines {
         return new Outcome.Accepted(changes);
     }
 
+    /**
+     * Marks a volume's first backup as the start of a line, in a cluster that has deleted so many volumes that it may
+     * forget the deletion of an earlier one with that name.
+     */
+    public static List<String> startTags(ClusterState state, BackupJob job) {
+        // Below the maximum, because deleting all copies of a volume can shorten a list that was full.
+        if (job.source().kind() != BackupStatus.Kind.VOLUME
+                || state.settings().backupLines().deletions().size() < MAX_DELETIONS / 2) {
+            return List.of();
+        }
+        return job.source().subjects().stream()
+                .filter(subject -> state.backupStatuses()
+                        .get(BackupStatus.key(job.repository(), subject))
+                        .flatMap(BackupStatus::lastSuccess)
+                        .isEmpty())
+                .map(VolumeLines::startTag)
+                .toList();
+    }
+
+    static String startTag(BackupStatus.Subject subject) {
+        return BackupSnapshot.tag("line-start", subject.key());
+    }
+
     private static boolean mayHaveLine(ClusterState state, VolumeCopy copy) {
         LocalVolume volume = VolumeCopy.volume(state, copy.name());
         boolean outdated = volume.copies().containsKey(copy.node()) && !volume.isOn(copy.node());

@@ -141,6 +141,27 @@ class BackupScheduleTest {
     }
 
     @Test
+    void retentionKeepsAPredecessorsBackupsAfterItsDeletionIsForgotten() {
+        repository("offsite", Optional.of("schedule=@hourly; keep-last=1"));
+        deploy(Map.of());
+        var job = due(30).getFirst();
+        assertThat(VolumeLines.startTags(state, job)).isEmpty();
+        var others = IntStream.range(0, 500)
+                .mapToObj(index -> new BackupLines.Deletion("other" + index, "", 1))
+                .toList();
+        state = state.with(
+                new Change.PutSettings(state.settings().withBackupLines(new BackupLines(List.of(), others))));
+
+        var first = snapshot(-30, VolumeLines.startTags(state, job).toArray(String[]::new));
+
+        assertThat(expired(List.of(snapshot(-40), first, snapshot(-20), snapshot(-10))))
+                .containsExactly(at(-20));
+        assertThat(expired(List.of(first, snapshot(-10)))).containsExactly(at(-30));
+        finish(30, Optional.empty());
+        assertThat(VolumeLines.startTags(state, job)).isEmpty();
+    }
+
+    @Test
     void retentionKeepsTheNewestOfEachPeriodHoweverOld() {
         repository("offsite", Optional.of("schedule=@hourly; keep-hourly=2; keep-daily=3"));
         deploy(Map.of());
@@ -323,7 +344,8 @@ class BackupScheduleTest {
         repository("offsite", Optional.empty());
         var bind = new MountSpec.Bind("/srv/db", "/db", false, Optional.empty(), false);
         deployMount(bind, Map.of(BackupPolicy.MOUNT_LABEL + "/db", "schedule=@hourly"));
-        var snapshot = snapshot(-10, "host-path=shop_path.srv.db:/srv/elsewhere");
+        var snapshot = snapshot(-10);
+        var ofOtherPath = snapshot(-10, "host-path=shop_path.srv.db:/srv/elsewhere");
         var match = new SnapshotMatcher(state)
                 .newestMatches(List.of(snapshot), Optional::of)
                 .getFirst()
@@ -333,10 +355,16 @@ class BackupScheduleTest {
         apply(List.of(new Change.PutSpec(key, state.spec(key).withMode(new Mode.Replicated(0)))));
         assertThat(HostDestination.of(state, new BackupSources(state), planned, snapshot))
                 .contains("/srv/db");
+        assertThatThrownBy(() -> HostDestination.of(state, new BackupSources(state), planned, ofOtherPath))
+                .hasMessageContaining("was not taken from host directory /srv/db");
+        assertThat(new BackupSources(state).hostBinders(planned.volume())).containsExactly(state.spec(key));
 
         deployMount(bind, Map.of());
         assertThatThrownBy(() -> HostDestination.of(state, new BackupSources(state), planned, snapshot))
                 .hasMessageContaining("no service binds with x-backup");
+        var recovery = RecoveryPlan.of(state, _ -> true, List.of(snapshot), 1);
+        assertThat(PlannedRestore.all(state.with(recovery.changes()))).isEmpty();
+        assertThat(recovery.warnings()).anyMatch(text -> text.contains("/srv/db is not restored"));
     }
 
     @Test

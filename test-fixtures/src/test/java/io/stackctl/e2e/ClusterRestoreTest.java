@@ -72,8 +72,9 @@ class ClusterRestoreTest {
 
                 deploy(cluster, node, "renamed:/data");
                 write(node, "other");
-                var pipeline = String.join(
-                        " ", recommended(succeeded(node.run("backup", "restore", "shop")), "volume export .*"));
+                var incomplete = node.run("backup", "restore", "shop");
+                assertThat(incomplete.code()).as(incomplete.all()).isOne();
+                var pipeline = String.join(" ", recommended(incomplete, "volume export .*"));
                 Commands.require(List.of(
                         "bash",
                         "-eo",

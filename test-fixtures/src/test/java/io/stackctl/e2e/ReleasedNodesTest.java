@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +60,7 @@ class ReleasedNodesTest {
             var archive = RELEASED.resolve(commit).resolve("node.tar.gz");
             Commands.require(List.of("tar", "-xzf", archive.toString(), "-C", data.toString()));
             markVolumesAsOriginal(node, data);
+            confineRestic(node, host.directory());
             try {
                 node.startDaemon();
                 node.awaitDaemon();
@@ -84,7 +86,7 @@ class ReleasedNodesTest {
     }
 
     @Test
-    void aBackupFileAndARepositoryOfTheFirstReleaseBringBackTheData(@TempDir Path repository) {
+    void aBackupFileAndARepositoryOfTheFirstReleaseBringBackTheData(@TempDir Path repository) throws IOException {
         var release = RELEASED.resolve("32895a6");
         Commands.require(
                 List.of("tar", "-xzf", release.resolve("repository.tar.gz").toString(), "-C", repository.toString()));
@@ -94,6 +96,7 @@ class ReleasedNodesTest {
                     .run("export DOCKER_HOST=" + node.host().engine().address() + "\n" + ENGINE
                             + "docker volume rm shop_data");
             var passphrase = "--passphrase-file=" + node.write("passphrase", "test-passphrase");
+            confineRestic(node, repository);
             try {
                 node.startDaemon();
                 node.awaitDaemon();
@@ -136,6 +139,20 @@ class ReleasedNodesTest {
                 cluster.keepLogs("released-repository");
             }
         }
+    }
+
+    /** The stored state schedules backups to a directory of the machine that wrote it, which this test does not own. */
+    private static void confineRestic(Member node, Path repository) throws IOException {
+        var programs = Files.createDirectory(node.host().directory().resolve("programs"));
+        var restic = Files.writeString(
+                programs.resolve("restic"), """
+                #!/bin/sh
+                case $RESTIC_REPOSITORY in '' | '%s') exec '%s' "$@" ;; esac
+                echo 'the repository is outside the test' >&2
+                exit 1
+                """.formatted(repository, Commands.path("restic", "restic")));
+        assertThat(restic.toFile().setExecutable(true)).isTrue();
+        node.setVariables(Map.of("PATH", programs + ":" + System.getenv("PATH")));
     }
 
     /** Since 1.0.0, a node leaves a marker in each volume that it uses, and starts no task on a volume without it. */

@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.backup.AbsentVolumes;
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.backup.RecoveryPlan;
@@ -234,6 +235,32 @@ class RestoreTest {
         assertThat(PlannedRestore.all(recovered.state))
                 .anyMatch(one ->
                         one.volume().equals("a_state") && one.restore().error().contains("join another node"));
+    }
+
+    @Test
+    void aVolumeWithoutABackupMakesARestoreIncompleteUnlessOneBackupIsSelected() throws RestoreRefusal {
+        deployAndBackUp("db good:1 replicas=1 volume=data");
+        steps.deploy(DATABASE);
+
+        for (boolean exact : List.of(false, true)) {
+            var options = new RestorePlanner.Options("a", Optional.empty(), Optional.empty(), exact);
+            assertThat(RestorePlanner.plan(world.state, backups.snapshots, options)
+                            .withoutBackup())
+                    .isEqualTo(exact ? List.of() : List.of("a_logs"));
+        }
+    }
+
+    @Test
+    void aGlobalServicesAbsentCopyHoldsBackNewNodesButNotTheRemainingOnes() {
+        steps.deploy("agent good:1 GLOBAL volume=data");
+        var absent = new VolumeCopy("a_data", new NodeId("n0"));
+        var restored = world.state.with(new Change.RemoveNode(absent.node()));
+
+        var held = restored.with(AbsentVolumes.hold(world.state, restored, absent));
+
+        assertThat(Stream.of("n1", "n2", "new").map(NodeId::new))
+                .filteredOn(held.volumes().get("a_data").orElseThrow()::awaitsRestore)
+                .containsExactly(new NodeId("new"));
     }
 
     @Test

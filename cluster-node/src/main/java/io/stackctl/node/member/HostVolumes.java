@@ -80,7 +80,7 @@ final class HostVolumes {
                 warnings.add(reason.get());
             }
         } else if (!hasFiles(directory.get())) {
-            cluster = cluster.with(AbsentVolumes.hold(cluster.state(), copy));
+            cluster = cluster.with(AbsentVolumes.hold(saved, cluster.state(), copy));
             missing.add(name);
             warnings.add("directory " + directory.get()
                     + " is missing or empty on this host; restore it with `stackctl backup restore " + name
@@ -97,6 +97,11 @@ final class HostVolumes {
         }
         if (cluster.state().nodes().contains(copy.node())) {
             warnings.add(location + ", which has to reconnect");
+        } else if (users.isGlobal(name) && saved.nodes().contains(copy.node())) {
+            // The node returns with a new ID, and perhaps with a new disk.
+            cluster = cluster.with(AbsentVolumes.hold(saved, cluster.state(), copy));
+            warnings.add(location + ", which has to join again; tasks on new nodes wait until you restore that copy,"
+                    + " or accept the data on those nodes with `stackctl backup restore --cancel " + name + "`");
         } else {
             warnings.add(location + ", which has to join again"
                     + (recorded.isOn(copy.node())

@@ -59,7 +59,7 @@ final class StagedRestore implements AutoCloseable {
                         restic.restore(command.getSnapshot(), List.of(directory), staged.directory());
                         return true;
                     },
-                    () -> staged.requireSpace(0));
+                    staged::requireReserve);
         }
         if (!Files.isDirectory(staged.data(), LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException("the snapshot has no directory " + directory + "; choose another backup");

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.backup.BackupSource;
+import io.stackctl.backup.BackupSources;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.control.loop.PolicyRefusals;
@@ -56,6 +57,11 @@ record BackupAccess(Principal caller, ClusterState state) {
         }
         for (var user : users.of(volume)) {
             requireExecAccess(user.spec());
+        }
+        if (!caller.grant().isAdmin()) {
+            for (ServiceSpec binder : new BackupSources(state).hostBinders(volume)) {
+                requireExecAccess(binder);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import io.stackctl.backup.BackupSchedule;
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.backup.RepositoryDamage;
 import io.stackctl.backup.Retention;
+import io.stackctl.backup.VolumeLines;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.rpc.Replies;
@@ -17,6 +18,7 @@ import io.stackctl.wire.proto.DumpBackup;
 import io.stackctl.wire.proto.VolumeBackup;
 import io.stackctl.wire.proto.VolumeCommand;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -90,7 +92,8 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
             throw Refusals.refused(obstacle.get());
         }
         var repository = OpenRepository.of(state, job.repository());
-        var tags = source.tags(state, id, operation.client().isPresent());
+        var tags = new ArrayList<>(source.tags(state, id, operation.client().isPresent()));
+        tags.addAll(VolumeLines.startTags(state, job));
         try {
             switch (source.kind()) {
                 case VOLUME ->

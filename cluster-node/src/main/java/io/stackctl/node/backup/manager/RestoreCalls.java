@@ -51,6 +51,7 @@ record RestoreCalls(
         if (!request.getDetach()) {
             new RestoredServices(operation, ticket.copies()).await();
         }
+        ticket.requireComplete();
     }
 
     private boolean hasBegun(RestoreBackupRequest request) throws StatusException, InterruptedException {
@@ -72,7 +73,8 @@ record RestoreCalls(
         ClusterState state = operation.state();
         RestorePlanner.Plan plan = plan(
                 state, shown.map(earlier -> earlier.withoutNewer(snapshots)).orElse(snapshots), options);
-        RestoreTicket ticket = shown.orElseGet(() -> RestoreTicket.of(state, plan.restores()));
+        RestoreTicket ticket =
+                shown.orElseGet(() -> RestoreTicket.of(state, plan.restores()).lacking(plan.withoutBackup()));
         if (!ticket.matches(plan.restores())) {
             throw Refusals.refused(
                     "nothing was restored, because the backups or the volumes have changed since they were shown; run the command again");

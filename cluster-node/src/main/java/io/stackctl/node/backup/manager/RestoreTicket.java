@@ -9,6 +9,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.lineage.BackupLines;
+import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.wire.proto.RestorePlanMessage;
 import io.stackctl.wire.proto.RestoredCopyMessage;
 import java.util.Collections;
@@ -99,6 +100,19 @@ record RestoreTicket(RestorePlanMessage plan) {
 
     boolean isCommitted(ClusterState state) {
         return plan.getRestored() || state.requests().contains(commitRequest());
+    }
+
+    RestoreTicket lacking(List<String> volumes) {
+        return new RestoreTicket(plan.toBuilder().addAllWithoutBackup(volumes).build());
+    }
+
+    void requireComplete() throws StatusException {
+        if (plan.getWithoutBackupCount() > 0) {
+            int more = plan.getWithoutBackupCount() - 1;
+            throw Refusals.refused(
+                    "the restore is incomplete: there is no matching backup of volume " + plan.getWithoutBackup(0)
+                            + (more > 0 ? " and " + more + " more" : "") + "; the other volumes are restored");
+        }
     }
 
     RestoreTicket stopping() {

@@ -8,12 +8,10 @@ import java.util.List;
 
 /** Extracts a tar archive into a staged copy. */
 public final class ArchiveWriter implements AutoCloseable {
-    private final StagedCopy staged;
     private final ChildProcess tar;
     private boolean tarExited;
 
     public ArchiveWriter(StagedCopy staged, VolumeDirectory volume) throws IOException {
-        this.staged = staged;
         Files.createDirectory(staged.data());
         // Copy the volume's owner and mode, which apply if the archive has no entry for its root directory.
         for (var attribute : List.of("unix:uid", "unix:gid", "unix:mode")) {
@@ -27,7 +25,6 @@ public final class ArchiveWriter implements AutoCloseable {
         if (tarExited) {
             return;
         }
-        staged.requireSpace(part.length);
         try {
             tar.input().write(part);
         } catch (IOException _) {

@@ -48,9 +48,9 @@ public final class StagedCopy implements AutoCloseable {
         return data;
     }
 
-    /** Fails unless that many bytes can be written without using the reserve of the running services. */
-    public void requireSpace(long bytes) throws IOException {
-        if (!DiskUsage.of(staging).keepsReserveAfter(bytes)) {
+    /** Fails if the disk no longer has the reserve of the running services. */
+    public void requireReserve() throws IOException {
+        if (!DiskUsage.of(staging).keepsReserveAfter(0)) {
             throw new IOException("No space left on device for the new data in " + staging.getParent()
                     + ", apart from a reserve for the running services; free some space or inodes");
         }

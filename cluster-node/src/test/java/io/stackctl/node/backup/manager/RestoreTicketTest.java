@@ -1,6 +1,7 @@
 package io.stackctl.node.backup.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.backup.PlannedRestore;
@@ -32,6 +33,14 @@ class RestoreTicketTest {
         assertThat(ticket.matches(List.of(restore(shown, "n2")))).isFalse();
         assertThat(ticket.matches(List.of(restore(shown, "n1"), restore(unrelated, "n1"))))
                 .isFalse();
+    }
+
+    @Test
+    void aVolumeWithoutABackupFailsTheRestoreOnAnyLeader() throws Exception {
+        ticket.restored().requireComplete();
+        var resent =
+                RestoreTicket.read(ticket.lacking(List.of("logs")).restored().plan());
+        assertThatThrownBy(resent::requireComplete).hasMessageContaining("no matching backup of volume logs");
     }
 
     @Test

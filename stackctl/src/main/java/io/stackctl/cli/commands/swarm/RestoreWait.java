@@ -134,13 +134,15 @@ final class RestoreWait {
                 }
                 continue;
             }
-            if (verdict instanceof Verdict.Converged && hasFreshStatus(service, response.nodes())) {
+            // A global service can look converged, because it has no task for a node that is gone.
+            boolean lacksData =
+                    VolumeMount.of(service.spec()).stream().anyMatch(mount -> lostVolumes.contains(mount.name()));
+            if (!lacksData && verdict instanceof Verdict.Converged && hasFreshStatus(service, response.nodes())) {
                 continue;
             }
             var reason = ServiceHealth.of(service, response.nodes(), now).reason();
             lines.add("service " + service.name() + " is not running yet" + (reason.isEmpty() ? "" : ": " + reason));
-            if (verdict instanceof Verdict.Failed
-                    || VolumeMount.of(service.spec()).stream().anyMatch(mount -> lostVolumes.contains(mount.name()))) {
+            if (verdict instanceof Verdict.Failed || lacksData) {
                 failed.add(service.name());
             } else {
                 waiting = true;
@@ -163,6 +165,10 @@ final class RestoreWait {
      * was taken.
      */
     private boolean hasFreshStatus(ServiceState service, List<Node> nodes) {
+        if (nodes.stream().noneMatch(node -> node.status().state() == Node.State.READY)) {
+            // A global service has no tasks yet.
+            return false;
+        }
         var alive = service.tasks().stream()
                 .filter(task -> task.alive() && task.occupiesSlot())
                 .toList();
