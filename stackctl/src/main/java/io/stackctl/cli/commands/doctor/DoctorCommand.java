@@ -18,7 +18,6 @@ import io.stackctl.cli.framework.TerminalWidth;
 import io.stackctl.cli.listing.TaskRows;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.problem.Problem;
-import io.stackctl.problem.ProblemKind;
 import io.stackctl.wire.Build;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,23 +44,12 @@ public final class DoctorCommand implements Callable<Integer> {
             "the request was refused, which is not an outage; use a valid admin certificate, or run stackctl doctor as root on a manager";
 
     private final CommandContext context;
-    private final boolean afterProvisioning;
 
     @Mixin
     private final FormatOptions format = new FormatOptions();
 
     public DoctorCommand(CommandContext context) {
-        this(context, false);
-    }
-
-    private DoctorCommand(CommandContext context, boolean afterProvisioning) {
         this.context = context;
-        this.afterProvisioning = afterProvisioning;
-    }
-
-    /** The check that follows adding or upgrading nodes. */
-    public static DoctorCommand afterProvisioning(CommandContext context) {
-        return new DoctorCommand(context, true);
     }
 
     @Override
@@ -210,7 +198,7 @@ public final class DoctorCommand implements Callable<Integer> {
                             ? checks.run()
                             : checks.run(ClusterChecks.PortProbe::connectTcp));
             boolean admin = nodes.grant().isAdmin();
-            problems.forEach(problem -> findings.add(finding(problem, admin)));
+            problems.forEach(problem -> findings.add(ProblemFindings.forRole(problem, nodes.grant())));
             if (admin) {
                 findings.addAll(runAdminCheck("packets between containers", () -> connectivity(client, nodes)));
             }
@@ -275,13 +263,6 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         var stacks = client.stacks().stream().map(Responses.StackSummary::stack).toList();
         return ListedProblems.of(stacks, tasks, backups, context.clock().instant());
-    }
-
-    private Finding finding(Problem problem, boolean admin) {
-        boolean unrelatedToNodes = afterProvisioning && problem.kind() == ProblemKind.VOLUME_WAIT;
-        // 1.0.0 showed quarantines only to admins, and the other roles keep their exit code.
-        boolean newForRole = !admin && problem.kind() == ProblemKind.QUARANTINED;
-        return unrelatedToNodes || newForRole ? ProblemFindings.asWarning(problem) : ProblemFindings.of(problem);
     }
 
     private interface Check {

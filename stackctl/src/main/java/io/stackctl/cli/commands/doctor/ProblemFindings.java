@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.doctor;
 
+import io.stackctl.cluster.Grant;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 
@@ -12,7 +13,11 @@ public final class ProblemFindings {
                 level(problem), check(problem), text(problem), problem.remedy().text());
     }
 
-    static Finding asWarning(Problem problem) {
+    /** 1.0.0 showed quarantines only to admins, so the other roles keep their exit code. */
+    static Finding forRole(Problem problem, Grant grant) {
+        if (grant.isAdmin() || problem.kind() != ProblemKind.QUARANTINED) {
+            return of(problem);
+        }
         return Finding.warn(check(problem), text(problem), problem.remedy().text());
     }
 

@@ -65,6 +65,6 @@ public final class AddNodesCommand implements Callable<Integer> {
             }
         }
         context.printNotice("Running stackctl doctor.");
-        return DoctorCommand.afterProvisioning(context).call();
+        return new DoctorCommand(context).call();
     }
 }

@@ -72,6 +72,6 @@ public final class UpgradeClusterCommand implements Callable<Integer> {
             }
         }
         context.printNotice("Running stackctl doctor.");
-        return DoctorCommand.afterProvisioning(context).call();
+        return new DoctorCommand(context).call();
     }
 }

@@ -7,6 +7,7 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.client.state.Diagnosis;
 import io.stackctl.cli.listing.OutOfSyncNodes;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
@@ -14,6 +15,8 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.policy.Permission;
 import io.stackctl.policy.Violation;
 import io.stackctl.problem.Problem;
+import io.stackctl.problem.ProblemKind;
+import io.stackctl.problem.Remedy;
 import io.stackctl.spec.Platform;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.DiagnoseReply;
@@ -335,5 +338,18 @@ class ChecksTest {
                         node("m1", Node.Role.MANAGER, Node.State.READY, 2, true),
                         node("w1", Node.Role.WORKER, Node.State.READY, 1, false))))
                 .containsExactly("WARN managers", "FAIL node w1", "WARN versions");
+    }
+
+    @Test
+    void aQuarantineFailsOnlyForAdminsAndAVolumeWaitForEveryRole() {
+        var viewer = new Grant(Grant.Role.VIEW, List.of("shop"), List.of());
+        assertThat(level(ProblemKind.QUARANTINED, Grant.ADMIN)).isEqualTo(Finding.Level.FAIL);
+        assertThat(level(ProblemKind.QUARANTINED, viewer)).isEqualTo(Finding.Level.WARN);
+        assertThat(level(ProblemKind.VOLUME_WAIT, viewer)).isEqualTo(Finding.Level.FAIL);
+    }
+
+    private static Finding.Level level(ProblemKind kind, Grant grant) {
+        var problem = new Problem(kind, "id", Problem.Severity.CRITICAL, "shop", "shop", "", Remedy.NONE);
+        return ProblemFindings.forRole(problem, grant).level();
     }
 }
