@@ -43,7 +43,7 @@ public record Problem(
     public Problem {
         subject = line(subject);
         message = line(TaskError.redactProbeOutput(message));
-        remedy = new Remedy(line(remedy.text()), remedy.commands());
+        remedy = Remedy.of(line(remedy.text()));
     }
 
     public Problem(

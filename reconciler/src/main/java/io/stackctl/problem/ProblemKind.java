@@ -19,6 +19,7 @@ public enum ProblemKind {
     RESTORE_STALLED(Category.VOLUME, 9),
     BACKUP(Category.BACKUP, 8),
     BACKUP_UNCOVERED(Category.BACKUP, 9),
+    INTERNAL_ERROR(Category.CLUSTER, 9),
     /** Stands for a kind that a newer manager has reported to this client. */
     OTHER(Category.CLUSTER, 9);
 

@@ -48,9 +48,7 @@ public final class Problems {
      * managers are too old to list their problems.
      */
     public static Problems ofListedObjects(ClusterState state, Instant now, Instant wallTime, HealthyServices cache) {
-        var found = new Problems(state.settings().format());
-        NodeProblems.find(state, found);
-        state.quarantines().forEach(quarantine -> found.addQuarantine(state, quarantine));
+        Problems found = ofNodesAndQuarantines(state);
         DeployProblems.find(state, found);
         cache.checkOthers(state, service -> {
             int before = found.unresolved.size();
@@ -62,12 +60,38 @@ public final class Problems {
         return found;
     }
 
+    /** What can still be reported if a bug has made {@link #of} fail. Problems that were not examined do not end. */
+    public static Problems afterBug(ClusterState state, String cause) {
+        Problems found = ofNodesAndQuarantines(state);
+        found.add(new Problem(
+                ProblemKind.INTERNAL_ERROR,
+                "problems",
+                Problem.Severity.CRITICAL,
+                "problems",
+                "",
+                "services, volumes and backups are not checked because of an internal error: " + cause,
+                Remedy.of("report the bug; the leader's log has the stack trace")));
+        for (ProblemKind kind : ProblemKind.values()) {
+            if (kind.category() != ProblemKind.Category.NODE && kind != ProblemKind.QUARANTINED) {
+                found.undecided.add(kind);
+            }
+        }
+        return found;
+    }
+
+    private static Problems ofNodesAndQuarantines(ClusterState state) {
+        var found = new Problems(state.settings().format());
+        NodeProblems.find(state, found);
+        state.quarantines().forEach(quarantine -> found.addQuarantine(state, quarantine));
+        return found;
+    }
+
     /** The current problems. Node problems come first, because they often cause the others. */
     public List<Problem> active() {
         return Collections.unmodifiableList(active);
     }
 
-    /** The problems of the nodes, and of the stacks that the grant covers. */
+    /** The problems of the cluster and its nodes, and of the stacks that the grant covers. */
     public List<Problem> visibleTo(Grant grant) {
         return active.stream().filter(problem -> isVisible(problem, grant)).toList();
     }
@@ -76,7 +100,10 @@ public final class Problems {
         if (adminOnly.contains(problem.key())) {
             return grant.isAdmin();
         }
-        return problem.kind().category() == ProblemKind.Category.NODE || grant.covers(problem.stack());
+        return switch (problem.kind().category()) {
+            case NODE, CLUSTER -> true;
+            case WORKLOAD, VOLUME, BACKUP -> grant.covers(problem.stack());
+        };
     }
 
     /** Omits the kinds that some manager does not detect yet: as the next leader, it would announce their end. */

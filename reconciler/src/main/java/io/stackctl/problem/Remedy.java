@@ -1,22 +1,11 @@
 package io.stackctl.problem;
 
-import java.util.ArrayList;
-import java.util.List;
-
-/**
- * What an operator can do about a problem.
- *
- * @param commands the complete command lines that {@code text} recommends, in order
- */
-public record Remedy(String text, List<String> commands) {
+/** What an operator can do about a problem. */
+public record Remedy(String text) {
     public static final Remedy NONE = of("");
 
-    public Remedy {
-        commands = List.copyOf(commands);
-    }
-
     public static Remedy of(String text) {
-        return new Remedy(text, List.of());
+        return new Remedy(text);
     }
 
     /** The text {@code introduction}, followed by {@code stackctl} with the arguments. */
@@ -27,8 +16,6 @@ public record Remedy(String text, List<String> commands) {
     /** Appends another command, as in {@link #run}. */
     public Remedy thenRun(String introduction, String... arguments) {
         String command = ("stackctl " + String.join(" ", arguments)).strip();
-        var all = new ArrayList<>(commands);
-        all.add(command);
-        return new Remedy(text + introduction + " " + command, all);
+        return new Remedy(text + introduction + " " + command);
     }
 }

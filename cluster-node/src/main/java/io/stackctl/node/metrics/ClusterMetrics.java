@@ -45,7 +45,7 @@ final class ClusterMetrics {
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .map(Node::id)
                 .toList();
-        state.services().values().filter(service -> !service.removing()).forEach(service -> {
+        state.services().values().filter(this::isCounted).forEach(service -> {
             var tasks = state.tasks().of(service.id()).values().toList();
             var counts = ServiceCounts.of(service, state.spec(service).mode(), tasks, down);
             var labels = labels(service);
@@ -130,5 +130,10 @@ final class ClusterMetrics {
 
     private static String lowerCase(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** A quarantined service may have lost its spec. */
+    private boolean isCounted(Service service) {
+        return !service.removing() && state.specs().contains(service.spec());
     }
 }

@@ -156,12 +156,8 @@ public final class ProcessCluster implements AutoCloseable {
         store.lead();
     }
 
-    /** Simulates another leader whose clock is ahead, which advances the cluster's time. */
     public void skipTime(Duration time) {
-        store.follow();
-        store.applyFromElsewhere(
-                new Transaction(state().revision(), state().at().plus(time), "time passes", List.of(), List.of()));
-        store.lead();
+        store.skipTime(time);
     }
 
     public ManagerMetricsSnapshot metrics() {

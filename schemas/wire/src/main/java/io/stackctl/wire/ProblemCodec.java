@@ -22,8 +22,7 @@ public final class ProblemCodec {
                     .setSubject(problem.subject())
                     .setStack(problem.stack())
                     .setMessage(problem.message())
-                    .setRemedy(problem.remedy().text())
-                    .addAllCommands(problem.remedy().commands());
+                    .setRemedy(problem.remedy().text());
             problem.since().ifPresent(since -> message.setSince(Scalars.toMessage(since)));
             reply.addProblems(message);
         }
@@ -44,7 +43,7 @@ public final class ProblemCodec {
                 message.getSubject(),
                 message.getStack(),
                 message.getMessage(),
-                new Remedy(message.getRemedy(), message.getCommandsList()),
+                Remedy.of(message.getRemedy()),
                 Decoding.when(message.hasSince(), message.getSince(), at -> Scalars.fromMessage(at)));
     }
 }

@@ -78,7 +78,6 @@ public final class Notifier implements AutoCloseable {
 
     /** Returns the pause before the next poll. */
     private Duration poll() {
-
         var current = state.get();
         if (loop.leaderTime().isEmpty() || current.webhooks().isEmpty()) {
             return limits.pollInterval();

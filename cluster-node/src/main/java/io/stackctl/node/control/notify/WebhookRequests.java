@@ -1,6 +1,5 @@
 package io.stackctl.node.control.notify;
 
-import io.grpc.Context;
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
@@ -9,7 +8,6 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
-import io.stackctl.plan.Planned;
 import io.stackctl.wire.WebhookCodec;
 import java.util.List;
 import java.util.function.BiFunction;

@@ -13,13 +13,18 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Grant.Role;
+import io.stackctl.fixtures.Await;
 import io.stackctl.node.trust.Caller;
+import io.stackctl.problem.Problem;
 import io.stackctl.wire.proto.AgentsGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.ImageSourceGrpc;
+import io.stackctl.wire.proto.ListProblemsRequest;
 import io.stackctl.wire.proto.RaftGrpc;
 import io.stackctl.wire.proto.RaftRequest;
+import io.stackctl.wire.proto.WebhooksGrpc;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -111,6 +116,30 @@ class RoleAuthorizationTest {
         var status = call(List.of(accepting(RaftGrpc.getServiceDescriptor())), Role.ADMIN, example);
         assertThat(status.getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
         assertThat(status.getDescription()).endsWith("Raft/Call has no authorization rule");
+    }
+
+    @Test
+    void aScopedRoleListsOnlyTheProblemsOfItsStacks(@TempDir Path images) throws Exception {
+        try (var pending = new TwoStacks(images)) {
+            var grant = new Grant(Role.VIEW, List.of("shop*"), List.of());
+            pending.start();
+            pending.admit(grant);
+            pending.skipTime(Duration.ofMinutes(6));
+            Await.until(
+                    "both services are down",
+                    Duration.ofSeconds(30),
+                    () -> pending.manager().metrics().problems().get().active().stream()
+                            .map(Problem::subject)
+                            .toList()
+                            .containsAll(List.of("shop_x", "blog_x")));
+
+            var caller = new Caller.Client(pending.client(), "ci", "192.0.2.7", grant);
+            try (var server = new ClientServer(pending.manager().services(), caller)) {
+                var reply = WebhooksGrpc.newBlockingStub(server.channel())
+                        .listProblems(ListProblemsRequest.getDefaultInstance());
+                assertThat(reply.toString()).contains("shop_x").doesNotContain("blog");
+            }
+        }
     }
 
     /** Returns the guarded service with handlers that accept everything. */

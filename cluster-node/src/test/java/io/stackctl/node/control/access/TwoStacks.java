@@ -49,11 +49,12 @@ final class TwoStacks implements AutoCloseable {
     private static final NodeId MANAGER = new NodeId("manager1");
 
     private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
+    private final MemoryStore store = new MemoryStore();
     private final ControlPlane manager;
 
     TwoStacks(Path images) {
         manager = new ControlPlane(
-                new MemoryStore(),
+                store,
                 new Peers(new Peer(MANAGER, 1), Optional::empty, PeerChannels.NONE, Optional.empty()),
                 new ImageDigests((_, _) -> Optional.empty()),
                 Optional::empty,
@@ -109,6 +110,10 @@ final class TwoStacks implements AutoCloseable {
                             .setGrant(TrustCodec.toMessage(grant))
                             .build());
         }
+    }
+
+    void skipTime(Duration time) {
+        store.skipTime(time);
     }
 
     ClientId client() {

@@ -2,9 +2,11 @@ package io.stackctl.node.control.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
@@ -22,6 +24,8 @@ import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.store.LogFormat;
+import io.stackctl.problem.Problem;
+import io.stackctl.problem.Problems;
 import io.stackctl.reconcile.Tick;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.TransactionCodec;
@@ -269,5 +273,26 @@ class NotifierTest {
         assertThat(WebhookCodec.read(FieldFormats.withoutNewerFields(message, Webhook.FORMAT))
                         .type())
                 .isEqualTo(Webhook.Type.JSON);
+    }
+
+    @Test
+    void aBugInACheckIsReportedBesideTheNodesAndResolvesNothingElse() {
+        var overflowing = new BackupStatus(
+                "far",
+                BackupStatus.Subject.of(BackupStatus.Kind.CLUSTER),
+                "",
+                "",
+                Optional.of(Instant.MAX),
+                Optional.of(Instant.MAX),
+                Optional.empty());
+        var state = store.state().with(new Change.PutBackupStatus(overflowing));
+
+        Problems problems = new ProblemMonitor(() -> state, loop).current();
+
+        assertThat(problems.active()).map(Problem::key).containsExactly("node-down/n1", "internal-error/problems");
+        assertThat(problems.ended(new ClusterProblem("crash-loop", "crash-loop/s1", 0, "web", "", "")))
+                .isFalse();
+        assertThat(problems.ended(new ClusterProblem("node-down", "node-down/n2", 0, "n2", "", "")))
+                .isTrue();
     }
 }

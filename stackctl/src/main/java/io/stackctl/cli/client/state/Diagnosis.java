@@ -24,7 +24,6 @@ public record Diagnosis(
         long revision,
         List<Peer> peers,
         List<Clock> clocks,
-
         boolean safeMode,
         List<ForbiddenSetting> violations) {
 

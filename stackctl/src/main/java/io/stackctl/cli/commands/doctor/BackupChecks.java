@@ -15,7 +15,8 @@ final class BackupChecks {
         boolean failing = problems.stream()
                 .anyMatch(problem -> problem.kind().category() == ProblemKind.Category.BACKUP
                         && problem.severity() == Problem.Severity.CRITICAL);
-        return failing || backups.repositories().isEmpty()
+        boolean unchecked = problems.stream().anyMatch(problem -> problem.kind() == ProblemKind.INTERNAL_ERROR);
+        return failing || unchecked || backups.repositories().isEmpty()
                 ? List.of()
                 : List.of(Finding.ok("backups", "no backup has failed or is overdue"));
     }

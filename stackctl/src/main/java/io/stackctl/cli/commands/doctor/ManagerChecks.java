@@ -41,7 +41,6 @@ public final class ManagerChecks {
 
         var findings = new ArrayList<Finding>();
         for (var manager : managers) {
-
             if (manager.safeMode()) {
                 findings.add(Finding.fail(
                         "safe mode of " + name(manager.node()),
