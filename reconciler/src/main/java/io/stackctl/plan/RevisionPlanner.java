@@ -55,11 +55,11 @@ final class RevisionPlanner {
         boolean stored = key.service().equals(live.id()) && state.spec(key).equals(spec);
         var rolledBack = live.back(stored ? key.version() : draft.nextVersion(live), rollbackProgress(spec, cause), now)
                 .withPorts(ServicePlanner.ports(live, running, spec));
-        draft.put(PlannedService.changed(
-                state, live, start ? rolledBack.started(rolledBack.progress(), now) : rolledBack, spec));
+        Service planned = start ? rolledBack.started(rolledBack.progress(), now) : rolledBack;
+        draft.put(PlannedService.changed(state, live, planned, spec));
         draft.steps.add(
                 start && live.stopped()
-                        ? ServiceStartStep.step(state, live, running, spec)
+                        ? ServiceStartStep.step(state, planned, running, spec)
                         : new PlanStep.Change(
                                 Subject.of(live),
                                 SpecDiff.between(running, spec).fields(),
@@ -70,12 +70,14 @@ final class RevisionPlanner {
     void keep(Service live, RolloutCause cause, boolean start) {
         if (start && live.stopped()) {
             var spec = state.spec(live);
-            draft.put(PlannedService.changed(state, live, live.started(rollbackProgress(spec, cause), now), spec));
-            draft.steps.add(ServiceStartStep.step(state, live, spec, spec));
+            Service planned = live.started(rollbackProgress(spec, cause), now);
+            draft.put(PlannedService.changed(state, live, planned, spec));
+            draft.steps.add(ServiceStartStep.step(state, planned, spec, spec));
         } else if (hasHandedOverStorage(live)) {
             var spec = state.spec(live);
-            draft.put(PlannedService.changed(state, live, live.with(rollbackProgress(spec, cause)), spec));
-            draft.steps.add(ServiceStartStep.step(state, live, spec, spec));
+            Service planned = live.with(rollbackProgress(spec, cause));
+            draft.put(PlannedService.changed(state, live, planned, spec));
+            draft.steps.add(ServiceStartStep.step(state, planned, spec, spec));
         } else {
             draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         }

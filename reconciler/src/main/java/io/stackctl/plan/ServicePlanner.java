@@ -70,8 +70,9 @@ final class ServicePlanner {
         if (!Images.equalIgnoringPlatforms(running, wanted)) {
             change(live, running, wanted);
         } else if (transition.startsStoppedService(live)) {
-            draft.put(PlannedService.changed(draft.state(), live, transition.started(live, wanted), wanted));
-            draft.steps.add(ServiceStartStep.step(draft.state(), live, running, wanted));
+            Service started = transition.started(live, wanted);
+            draft.put(PlannedService.changed(draft.state(), live, started, wanted));
+            draft.steps.add(ServiceStartStep.step(draft.state(), started, running, wanted));
         } else if (transition.resumes(live, wanted)) {
             resume(live, running, wanted);
         } else if (transition.endedTasks(live, wanted) > 0) {
@@ -100,7 +101,7 @@ final class ServicePlanner {
 
     private PlanStep step(Service live, Service updated, ServiceSpec running, ServiceSpec wanted) {
         if (transition.startsStoppedService(live)) {
-            return ServiceStartStep.step(draft.state(), live, running, wanted);
+            return ServiceStartStep.step(draft.state(), updated, running, wanted);
         }
         var effect = Effects.of(draft.state(), updated, running, wanted);
         int ended = transition.endedTasks(live, wanted);

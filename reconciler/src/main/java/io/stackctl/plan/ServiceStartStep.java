@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
+import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +15,15 @@ final class ServiceStartStep {
 
     private ServiceStartStep() {}
 
-    static PlanStep step(ClusterState state, Service stopped, ServiceSpec running, ServiceSpec wanted) {
+    /** {@code started} is the service as planned. Its outdated tasks that have not begun to stop are replaced. */
+    static PlanStep step(ClusterState state, Service started, ServiceSpec running, ServiceSpec wanted) {
         var fields = new ArrayList<>(SpecDiff.between(running, wanted).fields());
         fields.add(new FieldChange("stopped", Optional.of("true"), Optional.empty(), false, false));
-        return new PlanStep.Change(Subject.of(stopped), fields, new Effect.Scaled(0, TaskCounts.wanted(state, wanted)));
+        boolean replacesTasks = !wanted.mode().job() && SlotUpdates.count(state, started, wanted) > 0;
+        Effect effect = replacesTasks
+                ? Effects.of(state, started, running, wanted)
+                : new Effect.Scaled(0, TaskCounts.wanted(state, wanted));
+        return new PlanStep.Change(Subject.of(started), fields, effect);
     }
 
     /** The step that restarts only the ended tasks of a service, and keeps its other tasks. */
