@@ -13,6 +13,7 @@ import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.view.StackPhase;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.ServiceCodec;
@@ -306,6 +307,9 @@ public final class FakeCluster implements AutoCloseable {
 
         @Override
         public void watchStack(WatchStackRequest request, StreamObserver<StackStatusMessage> to) {
+            if (states.isEmpty() && !stacks.contains(request.getName())) {
+                to.onNext(message(Samples.status(104, StackPhase.ABSENT)));
+            }
             states.forEach(state -> to.onNext(message(state)));
         }
 

@@ -40,8 +40,8 @@ public record CliRun(int code, String out, String err) {
     /** Starts a command in the background. {@code err} receives its error output as it is written. */
     public static CompletableFuture<CliRun> begun(Path socket, ByteArrayOutputStream err, String... arguments) {
         var whole = Stream.concat(Stream.of("--host", "unix://" + socket), Stream.of(arguments));
-        return CompletableFuture.supplyAsync(
-                () -> run(Map.of("USER", "tester"), "", ClusterClient::connect, err, whole.toArray(String[]::new)));
+        return CompletableFuture.supplyAsync(() ->
+                run(Map.of("USER", "tester"), "", ClusterClient::connect, err, false, whole.toArray(String[]::new)));
     }
 
     /** Runs a command with the contexts stored in {@code directory}. */
@@ -66,13 +66,18 @@ public record CliRun(int code, String out, String err) {
         return run(environment, "", arguments);
     }
 
+    /** Runs a command whose standard output is a terminal. */
+    public static CliRun onTerminal(Map<String, String> environment, String... arguments) {
+        return run(environment, "", ClusterClient::connect, new ByteArrayOutputStream(), true, arguments);
+    }
+
     private static CliRun run(Map<String, String> environment, String input, String... arguments) {
         return run(environment, input, ClusterClient::connect, arguments);
     }
 
     private static CliRun run(
             Map<String, String> environment, String input, CommandContext.Connector connector, String... arguments) {
-        return run(environment, input, connector, new ByteArrayOutputStream(), arguments);
+        return run(environment, input, connector, new ByteArrayOutputStream(), false, arguments);
     }
 
     private static CliRun run(
@@ -80,13 +85,14 @@ public record CliRun(int code, String out, String err) {
             String input,
             CommandContext.Connector connector,
             ByteArrayOutputStream err,
+            boolean outIsTerminal,
             String... arguments) {
         var out = new ByteArrayOutputStream();
         var terminal = new Terminal(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
-                false,
+                outIsTerminal,
                 false);
         var context = new CommandContext(terminal, environment, InstantSource.system(), connector, new GlobalOptions());
         int code = Stackctl.run(context, arguments);

@@ -8,7 +8,6 @@ import io.stackctl.node.backup.restic.TestRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -115,10 +114,10 @@ class BackupRemediesTest {
         a.follow(findings, "backup now shop_data");
         a.follow(findings, "backup prune");
 
-        Files.move(root.resolve("nas/data"), root.resolve("packs"));
-        Files.createDirectory(root.resolve("nas/data"));
-        a.refused("backup verify");
-        Files.move(root.resolve("packs"), root.resolve("nas/data"), StandardCopyOption.REPLACE_EXISTING);
+        Commands.require(List.of("cp", "-r", root + "/nas/data", root + "/packs"));
+        TestRepository.damageLargestPack(root.resolve("nas"));
+        assertThat(a.refused("backup verify")).contains("damaged");
+        Commands.require(List.of("cp", "-rfT", root + "/packs", root + "/nas/data"));
         a.follow(a.output("doctor"), "backup verify");
 
         assertThat(a.output("doctor")).doesNotContain("stackctl backup");
@@ -200,5 +199,50 @@ class BackupRemediesTest {
         b.follow(timeout, "volume forget shop_logs");
         b.follow(b.await("doctor", "volume forget shop_data"), "volume forget");
         assertThat(b.dataOf("shop_db")).isEmpty();
+    }
+
+    @Test
+    void aDumpIsExportedInsteadOfRestored() throws IOException {
+        a.good("backup repository add " + repository());
+        a.daemon.engine().useCommandOutput("dumped rows");
+        a.good(a.deployment("shop", "services: {db: {<<: *app, x-backup: {schedule: '@yearly', command: [dump]}}}"));
+        a.good("backup now shop");
+        String refusal = a.refused("backup restore shop_db");
+        assertThat(a.follow(refusal, "backup ls")).contains("shop_db");
+        assertThat(a.follow(refusal, "backup export", "shop_db")).contains("dumped rows");
+    }
+
+    @Test
+    void oneVolumeOfALostNodeIsRestoredWhenAnotherFitsNowhere() throws IOException {
+        b.join(a, "worker");
+        a.good("backup repository add --schedule @yearly " + repository());
+        b.volumes.write("shop_data", "saved");
+        b.volumes.write("shop_logs", "logs");
+        a.good(a.deployment("shop", """
+        services:
+          db: {<<: *app, volumes: [data:/data]}
+          web: {<<: *app, volumes: [logs:/logs], deploy: {%s, placement: {constraints: [node.hostname == b]}}}
+        volumes: {data: {}, logs: {}}
+        """.formatted(RemedyHost.QUICK)));
+        a.good("backup now shop");
+        b.good("swarm leave");
+        a.daemon.awaitNodes("{{.Status}}", "Down", "Ready");
+        a.follow(a.refused("backup restore shop"), "backup restore --from", "VOLUME -> shop_data");
+        assertThat(a.dataOf("shop_db")).isEqualTo("saved");
+    }
+
+    @Test
+    void anInterruptedRestoreIsFollowedToItsEnd() throws Exception {
+        backUpOn(a);
+        a.daemon.engine().refuseStops(true);
+        try {
+            String notice = a.interrupt(
+                    "backup restore shop", "Stopping the services", _ -> a.await("backup status", "in progress"));
+            assertThat(a.consult(notice, "backup status")).containsPattern("shop_data +restore ");
+        } finally {
+            a.daemon.engine().refuseStops(false);
+        }
+        a.awaitAbsent("backup status --format {{.Kind}}", "restore");
+        assertThat(a.dataOf("shop_db")).isEqualTo("saved");
     }
 }

@@ -3,6 +3,7 @@ package io.stackctl.e2e;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
 import io.stackctl.fixtures.node.FakeContainerOperations;
+import io.stackctl.node.docker.ContainerCommand;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.ContainerOperations;
 import io.stackctl.node.docker.ContainerRuntime;
@@ -32,6 +33,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 
 /**
  * A no-op engine that responds immediately: every registry image exists, and containers run until they are stopped. Measurements
@@ -48,6 +50,8 @@ public final class IdleRuntime implements ContainerRuntime {
     private final MemoryImages stored = new MemoryImages();
     private final Set<String> rateLimited = ConcurrentHashMap.newKeySet();
     private volatile boolean silent;
+    private volatile boolean refusesStops;
+    private volatile Optional<Function<ContainerCommand.ExecConfig, ContainerCommand>> commands = Optional.empty();
     private volatile Optional<EngineVolumes> volumes = Optional.empty();
 
     private volatile String hostname = "idle";
@@ -65,6 +69,27 @@ public final class IdleRuntime implements ContainerRuntime {
     /** Makes the registry refuse to resolve the image. */
     void rateLimit(String image) {
         rateLimited.add(image);
+    }
+
+    /** Makes every command in a container print the text and succeed. */
+    void useCommandOutput(String text) {
+        commands = Optional.of(_ -> new ContainerCommand() {
+            private final AtomicReference<Optional<Output>> unread = new AtomicReference<>(
+                    Optional.of(new Output(false, Bytes.of(text.getBytes(StandardCharsets.UTF_8)))));
+
+            @Override
+            public Optional<Output> next() {
+                return unread.getAndSet(Optional.empty());
+            }
+
+            @Override
+            public int exitCode() {
+                return 0;
+            }
+
+            @Override
+            public void close() {}
+        });
     }
 
     void useHostname(String name) {
@@ -105,6 +130,11 @@ public final class IdleRuntime implements ContainerRuntime {
     /** Simulates an engine that has stopped or hangs. Its containers remain. */
     void silent(boolean now) {
         silent = now;
+    }
+
+    /** Keeps containers running, so that a command that stops them has to wait. */
+    void refuseStops(boolean now) {
+        refusesStops = now;
     }
 
     private void respond() throws RuntimeFailure {
@@ -177,6 +207,9 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public void stop(String container, Duration grace) throws RuntimeFailure {
+        if (refusesStops) {
+            throw RuntimeFailure.unreachable("idle", new IOException("timed out"));
+        }
         respond();
         become(container, Condition.EXITED);
     }
@@ -278,7 +311,7 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public ContainerOperations operations(String container) {
-        return new FakeContainerOperations(container, () -> containers.containsKey(container));
+        return new FakeContainerOperations(container, () -> containers.containsKey(container), commands);
     }
 
     @Override

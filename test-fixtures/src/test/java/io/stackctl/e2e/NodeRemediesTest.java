@@ -304,4 +304,25 @@ class NodeRemediesTest {
                 .path("message")
                 .asString();
     }
+
+    @Test
+    void aFormerManagerBringsItsDataToAClusterRestoredFromAFile() throws IOException {
+        a.init();
+        b.join(a, "manager");
+        a.daemon.awaitNodes("{{.ManagerStatus}}", "Leader", "Reachable");
+        b.volumes.write("shop_data", "kept");
+        a.good(a.deployment("shop", "services: {db: {<<: *app, volumes: [data:/data]}}\nvolumes: {data: {}}"));
+        String backup = a.path("cluster.backup") + " --passphrase-file "
+                + a.write("passphrase", "correct horse battery staple");
+        a.good("cluster backup -o " + backup);
+        b.good("swarm leave --force");
+        a.good("swarm leave --force");
+
+        String restored = a.good("cluster restore " + backup + " " + a.addresses());
+        b.follow(restored, "swarm join", b.addresses());
+        a.awaitReady(b);
+        a.await(String.join(" ", PrintedCommand.in(restored, "doctor")), "shop_data");
+        a.follow(restored, "volume move", "NODE -> b");
+        assertThat(b.dataOf("shop_db")).isEqualTo("kept");
+    }
 }

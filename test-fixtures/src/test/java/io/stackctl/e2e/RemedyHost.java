@@ -2,8 +2,10 @@ package io.stackctl.e2e;
 
 import static io.stackctl.e2e.LocalDaemon.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.stackctl.cli.CliRun;
+import io.stackctl.cli.Stackctl;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.node.docker.ContainerDefinition;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowingConsumer;
 
 /** A host with an in-process daemon, on which a test runs the commands that messages recommend. */
 final class RemedyHost implements AutoCloseable {
@@ -142,6 +145,41 @@ final class RemedyHost implements AutoCloseable {
                 .filter(line -> CliRun.with(environment, line.split(" ", -1)).code() != 0)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Runs the command in its own process until it prints the text, terminates it, and returns all output. */
+    String interrupt(String line, String text) throws Exception {
+        return interrupt(line, text, _ -> {});
+    }
+
+    /** {@code meanwhile} receives the output so far, while the command still runs. */
+    String interrupt(String line, String text, ThrowingConsumer<String> meanwhile) throws Exception {
+        Path output = home.resolve("output");
+        var builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Stackctl.class.getName());
+        builder.command().addAll(List.of(line.split(" ", -1)));
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        Process process = builder.redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            Await.until(
+                    line + " prints " + text,
+                    LIMIT,
+                    () -> !process.isAlive() || contentOf(output.toFile()).contains(text));
+            assertThat(output).content().contains(text);
+            meanwhile.accept(Files.readString(output));
+            process.destroy();
+            assertThat(process.waitFor(LIMIT)).isTrue();
+            return Files.readString(output);
+        } finally {
+            process.destroyForcibly();
+        }
     }
 
     private String succeed(String... arguments) {

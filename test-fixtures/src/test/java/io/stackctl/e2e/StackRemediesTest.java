@@ -7,12 +7,16 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.fixtures.node.WebhookReceiver;
+import io.stackctl.node.FreePorts;
 import io.stackctl.node.docker.ContainerDefinition;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -436,14 +440,89 @@ class StackRemediesTest {
     @Test
     void doctorLeadsToTheCauseOfAFailedTask() throws IOException {
         host.good(web(
-                        "image: unstartable, deploy: {update_config: {failure_action: continue}, restart_policy: {condition: none}}")
+                        "image: unstartable, deploy: {update_config: {failure_action: continue}, restart_policy: {delay: 10ms}}")
                 + " --detach");
-        // A service is reported as down only after a grace period.
-        Await.until(
-                "doctor reports the service",
-                Duration.ofMinutes(5),
-                () -> host.output("doctor").contains("--no-trunc " + web));
         assertThat(host.follow(host.await("doctor", "--no-trunc " + web), "service ps"))
                 .contains("no such entrypoint");
+    }
+
+    @Test
+    void anInterruptedRemovalIsAwaitedAgain() throws Exception {
+        host.good(release("app:1"));
+        String notice;
+        host.daemon.engine().refuseStops(true);
+        try {
+            notice = host.interrupt("rm " + stack, "waiting up to");
+            assertThat(host.consult(notice, "rm", "--timeout 1s")).contains("is still being removed");
+        } finally {
+            host.daemon.engine().refuseStops(false);
+        }
+        host.follow(notice, "rm");
+        assertThat(host.containers(web)).isEmpty();
+    }
+
+    @Test
+    void theVolumeOfAnUnfinishedImportIsListed() throws IOException {
+        String data = stack + "_data";
+        host.volumes.write(data, "complete");
+        host.good(host.deployment(stack, "services: {web: {<<: *app, volumes: [data:/data]}}\nvolumes: {data: {}}"));
+        host.write("rows", "x".repeat(100_000));
+        Commands.require(List.of("tar", "-C", host.path(""), "-cf", host.path("cut.tar"), "rows"));
+        Commands.require(List.of("truncate", "-s", "50000", host.path("cut.tar")));
+        String failure = host.refused("volume import --replace " + data + " " + host.path("cut.tar"));
+        assertThat(host.dataOf(web)).isEqualTo("complete");
+        assertThat(host.follow(failure, "volume ls")).contains(data).doesNotContain("incomplete");
+    }
+
+    @Test
+    void aRunInAnUnreadableProjectLeadsToTheError() throws IOException {
+        host.write(stack + "/compose.yml", "name: [");
+        assertThat(host.consult(host.refused("run web true"), "validate --project"))
+                .contains("compose.yml:1");
+    }
+
+    @Test
+    void doctorsSummaryLeadsToEveryCheck() {
+        String summary = CliRun.onTerminal(host.environment, "doctor").out().replaceAll("\\s+", " ");
+        assertThat(summary).doesNotContain("version 28");
+        assertThat(host.consult(summary, "doctor -o")).contains("version 28");
+    }
+
+    @Test
+    void aDoctorThatCannotConnectIsRunOnTheHost() {
+        String certificate = host.path("doctor.pem");
+        host.good("swarm client create doctor -o " + certificate);
+        String finding = host.refused(
+                "--host tcp://127.0.0.1:" + FreePorts.next() + " --certificate " + certificate + " doctor");
+        assertThat(host.consult(finding, "doctor")).contains("version 28");
+    }
+
+    @Test
+    void theDashboardLeadsToItsUrlAndToTheFirstDeploy() throws Exception {
+        release("app:1");
+        host.interrupt("dashboard --port " + FreePorts.next(), "http://127.0.0.1", printed -> {
+            URI url = URI.create(printed.lines()
+                    .filter(line -> line.startsWith("http://"))
+                    .findFirst()
+                    .orElseThrow());
+            assertThat(get(url.resolve("/"))).contains("Open the URL that stackctl dashboard printed");
+            assertThat(get(url)).contains("<html");
+            host.follow(
+                    get(url.resolve("views/overview.js")),
+                    "deploy",
+                    "app.yml app -> " + host.path(stack + "/compose.yml") + " " + stack);
+        });
+        assertRuns("app:1");
+    }
+
+    private static String get(URI url) throws IOException, InterruptedException {
+        try (var http = HttpClient.newHttpClient()) {
+            return http.send(
+                            HttpRequest.newBuilder(url)
+                                    .timeout(LocalDaemon.LIMIT)
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString())
+                    .body();
+        }
     }
 }

@@ -337,4 +337,25 @@ class VolumeRemediesTest {
         deployOn("c", c, replicas);
         return c;
     }
+
+    @Tag("cluster")
+    @Test
+    void aHostDirectoryIsForgottenToJoinAColocatedService() throws IOException {
+        String file = """
+        services:
+          db: {<<: *app, volumes: ['%s:/data'], labels: {io.stackctl.data-directory.db: '%<s'}, deploy: {%s}}
+          web: {<<: *app, volumes: ['%s:/data'], labels: {io.stackctl.data-directory.web: '%<s'}, deploy: {%s}}
+        """.formatted(a.path("db"), RemedyHost.QUICK + ", %s", b.path("web"), RemedyHost.QUICK + ", %s");
+        String together = "labels: {io.stackctl.colocate: 'db,web'}";
+        a.good(a.deployment(stack, file.formatted(on("a"), on("b"))) + " --project");
+        String warning = a.good(a.deployment(stack, file.formatted(together, together)) + " --project");
+        assertThat(warning).contains("copy what " + stack + "_db needs");
+
+        a.good("stop " + db);
+        a.follow(warning, "volume forget");
+        assertThat(a.good(a.deployment(stack, file.formatted(together + ", " + on("b"), together)) + " --project"))
+                .doesNotContain("copy what");
+        a.good("start " + stack);
+        assertThat(b.containers(db)).hasSize(1);
+    }
 }

@@ -112,8 +112,11 @@ public record ClusterUpgrade(
         }
         // Fetch the nodes again, because inspecting a host may have waited for an installation that an interrupted run
         // started.
-        ClusterHealth.nodeProblems(nodes(), _ -> true)
-                .forEach(problem -> problems.add(problem + "; repair it, or remove it with stackctl node rm"));
+        var current = nodes();
+        for (var node : current.nodes()) {
+            ClusterHealth.nodeProblems(current, other -> other.id().equals(node.id()))
+                    .forEach(problem -> problems.add(problem + "; repair it, or remove it with " + removal(node)));
+        }
         problems.requireNone();
         var targets = new ArrayList<Target>();
         for (var node : nodes.nodes()) {
@@ -124,6 +127,13 @@ public record ClusterUpgrade(
                 .thenComparing(target -> target.node().id().value().equals(nodes.leader()))
                 .thenComparing(target -> target.host().name()));
         return targets;
+    }
+
+    /** Names the node by ID, because the replacement of a dead host often has the same hostname. */
+    private static String removal(Node node) {
+        String id = node.id().value();
+        String remove = "stackctl node rm " + id;
+        return node.role() == Node.Role.MANAGER ? "stackctl node demote " + id + ", then " + remove : remove;
     }
 
     private static Optional<Host> hostOf(Node node, List<Host> hosts) {

@@ -2,9 +2,11 @@ package io.stackctl.cli.provision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.stackctl.cli.Stackctl;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.framework.CommandContext;
@@ -13,6 +15,7 @@ import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
 import io.stackctl.cluster.Node;
 import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
@@ -24,10 +27,16 @@ import io.stackctl.wire.proto.JoinClusterReply;
 import io.stackctl.wire.proto.JoinClusterRequest;
 import io.stackctl.wire.proto.JoinTokenReply;
 import io.stackctl.wire.proto.JoinTokenRequest;
+import io.stackctl.wire.proto.LeaveClusterReply;
+import io.stackctl.wire.proto.LeaveClusterRequest;
 import io.stackctl.wire.proto.ListNodesReply;
 import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.ListTasksReply;
 import io.stackctl.wire.proto.ListTasksRequest;
+import io.stackctl.wire.proto.RemoveNodeReply;
+import io.stackctl.wire.proto.RemoveNodeRequest;
+import io.stackctl.wire.proto.UnlockClusterReply;
+import io.stackctl.wire.proto.UnlockClusterRequest;
 import io.stackctl.wire.proto.UpdateNodeReply;
 import io.stackctl.wire.proto.UpdateNodeRequest;
 import java.io.ByteArrayOutputStream;
@@ -99,6 +108,21 @@ final class FakeHosts implements AutoCloseable {
         return new SshSessions(context, address -> host(address.destination()));
     }
 
+    /** Runs the command that the message recommends on the host, and returns its output. It must succeed. */
+    String follow(String name, String message, String prefix, String... completions) {
+        output.reset();
+        var there = new CommandContext(
+                context.terminal(),
+                context.environment(),
+                context.clock(),
+                _ -> host(name).connect(),
+                new GlobalOptions());
+        int code = Stackctl.run(there, PrintedCommand.in(message, prefix, completions));
+        String printed = output.toString(StandardCharsets.UTF_8);
+        assertThat(code).as(printed).isZero();
+        return printed;
+    }
+
     void setState(String name, Node.State state) {
         nodes.computeIfPresent(
                 name,
@@ -122,6 +146,7 @@ final class FakeHosts implements AutoCloseable {
 
         List<String> addresses;
         boolean installationFails;
+        volatile boolean locked;
         Runnable afterInstallation = () -> {};
         private String installed = "";
         private final String name;
@@ -169,6 +194,7 @@ final class FakeHosts implements AutoCloseable {
             return String.join(
                     "\n",
                     facts,
+                    locked ? "state=locked" : "",
                     "hostname=" + name,
                     "machine=x86_64\nglibc=2.36\nsystemd=yes\npackages=deb\nfree=9000",
                     "uplink=eth0\nengine-package=docker.io",
@@ -220,10 +246,11 @@ final class FakeHosts implements AutoCloseable {
 
         @Override
         public void status(DaemonStatusRequest request, StreamObserver<DaemonStatusReply> to) {
+            String membership = nodes.containsKey(name) ? "active" : "inactive";
             respond(
                     to,
                     DaemonStatusReply.newBuilder()
-                            .setState(nodes.containsKey(name) ? "active" : "inactive")
+                            .setState(host(name).locked ? "locked" : membership)
                             .setNodeId(name)
                             .build());
         }
@@ -241,6 +268,18 @@ final class FakeHosts implements AutoCloseable {
                     request.getToken().endsWith("MANAGER") ? Node.Role.MANAGER : Node.Role.WORKER,
                     request.getAdvertiseAddress());
             respond(to, JoinClusterReply.getDefaultInstance());
+        }
+
+        @Override
+        public void unlockCluster(UnlockClusterRequest request, StreamObserver<UnlockClusterReply> to) {
+            host(name).locked = false;
+            respond(to, UnlockClusterReply.getDefaultInstance());
+        }
+
+        @Override
+        public void leaveCluster(LeaveClusterRequest request, StreamObserver<LeaveClusterReply> to) {
+            host(name).facts = host(name).facts.replace("state=active", "");
+            respond(to, LeaveClusterReply.getDefaultInstance());
         }
 
         private void add(String action, Node.Role role, String address) {
@@ -276,7 +315,24 @@ final class FakeHosts implements AutoCloseable {
         }
 
         @Override
+        public void removeNode(RemoveNodeRequest request, StreamObserver<RemoveNodeReply> to) {
+            if (Objects.requireNonNull(nodes.get(request.getNode())).role() == Node.Role.MANAGER) {
+                to.onError(Status.FAILED_PRECONDITION
+                        .withDescription("a manager must be demoted first")
+                        .asException());
+                return;
+            }
+            nodes.remove(request.getNode());
+            respond(to, RemoveNodeReply.getDefaultInstance());
+        }
+
+        @Override
         public void updateNode(UpdateNodeRequest request, StreamObserver<UpdateNodeReply> to) {
+            if (request.getRole().name().endsWith("WORKER")) {
+                nodes.computeIfPresent(request.getNode(), (_, node) -> node.with(Node.Role.WORKER, NOW));
+                respond(to, UpdateNodeReply.getDefaultInstance());
+                return;
+            }
             var label = request.getAddLabels(0);
             nodes.computeIfPresent(
                     request.getNode(), (_, node) -> node.with(Map.of(label.getName(), label.getValue()), NOW));

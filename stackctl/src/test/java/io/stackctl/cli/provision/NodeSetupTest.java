@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
+import io.stackctl.fixtures.PrintedCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -159,5 +160,38 @@ class NodeSetupTest {
     @ValueSource(strings = {"-v", "a b", "tcp://a", "a:0", ""})
     void anInvalidLoginIsRefused(String login) {
         assertThatThrownBy(() -> create(login)).hasMessageStartingWith("invalid host");
+    }
+
+    private String refusal() {
+        return String.valueOf(assertThatThrownBy(() -> create("a")).actual().getMessage());
+    }
+
+    @Test
+    void aHostOfAnotherClusterIsMigratedConnectedToOrLeavesAsRecommended() throws Exception {
+        hosts.host("a").facts = "swarm=active";
+        assertThat(hosts.follow("a", refusal(), "import --help")).contains("--back");
+
+        hosts.host("a").facts = "state=active";
+        hosts.follow("a", refusal(), "context create", "old --host ssh://a");
+        assertThat(hosts.context.contexts().host("old")).hasToString("ssh://a");
+        hosts.follow("a", refusal(), "swarm leave");
+        assertThat(create("a")).isTrue();
+    }
+
+    @Test
+    void theSecondOfTwoHostsIsAddedAsAWorkerAsRecommended() throws Exception {
+        hosts.approval.dryRun = true;
+        create("a", "b");
+        assertThat(PrintedCommand.in(hosts.output.toString(StandardCharsets.UTF_8), "node add"))
+                .hasSize(2);
+
+        hosts.output.reset();
+        hosts.approval.dryRun = false;
+        create("a");
+        try (var cluster = hosts.context.connect()) {
+            setup("").add(cluster, SshSessions.parse(List.of("b")), Node.Role.WORKER);
+        }
+        assertThat(hosts.changes).endsWith("join WORKER 10.1.0.2");
+        assertThat(hosts.output.toString(StandardCharsets.UTF_8)).doesNotContain("WARNING");
     }
 }

@@ -101,4 +101,28 @@ class UpgradeOrderTest {
                 .toList();
         assertThat(ordered.reversed().stream().sorted(Version.ORDER)).containsExactlyElementsOf(ordered);
     }
+
+    private String refusal() {
+        return String.valueOf(assertThatThrownBy(this::upgrade).actual().getMessage());
+    }
+
+    @Test
+    void deadNodesAreRemovedAsRecommended() throws Exception {
+        hosts.setState("c", Node.State.DOWN);
+        hosts.setState("d", Node.State.DOWN);
+        String refusal = refusal();
+        hosts.follow("a", refusal, "node demote");
+        hosts.follow("a", refusal, "node rm c");
+        hosts.follow("a", refusal, "node rm d");
+        upgrade();
+        assertThat(hosts.changes).containsExactly("backup", "install a", "install b");
+    }
+
+    @Test
+    void aLockedManagerIsUnlockedAsRecommended() throws Exception {
+        hosts.host("c").locked = true;
+        hosts.follow("c", refusal(), "swarm unlock");
+        upgrade();
+        assertThat(hosts.changes).contains("install c");
+    }
 }

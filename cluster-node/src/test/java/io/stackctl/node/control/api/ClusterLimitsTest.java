@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
@@ -18,6 +21,8 @@ import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.NewService;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeOperations;
+import io.stackctl.volume.VolumeOperations.Outcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -62,5 +67,23 @@ class ClusterLimitsTest {
                 new NodeRequests.Remove(new RequestId("rm"), worker.id().value(), true)
                         .plan(FULL.with(new Change.PutNode(worker)), context);
         assertThat(join.plan(FULL.with(removal.changes()), context)).isInstanceOf(Request.Planned.Accepted.class);
+    }
+
+    @Test
+    void removingAVolumeMakesRoomAtTheLimit() {
+        NodeId node = FULL.nodes().keys().findFirst().orElseThrow();
+        ClusterState full = FULL.with(new Change.PutSettings(FULL.settings().withFormat(BackupRepository.FORMAT)))
+                .with(IntStream.range(0, Limits.VOLUMES)
+                        .<Change>mapToObj(number -> new Change.PutVolume(
+                                LocalVolume.named("v" + number).with(node, LocalVolume.Copy.CURRENT)))
+                        .toList());
+        assertThat(VolumeOperations.beginImport(full, "new", node, "import", Instant.EPOCH))
+                .asString()
+                .contains("stackctl volume rm");
+
+        var removal = (Outcome.Accepted) VolumeOperations.remove(full, "v0", node);
+
+        assertThat(VolumeOperations.beginImport(full.with(removal.changes()), "new", node, "import", Instant.EPOCH))
+                .isInstanceOf(Outcome.Accepted.class);
     }
 }

@@ -129,4 +129,23 @@ class BlobStoreTest {
 
         assertThat(store.garbage(Set.of())).containsExactly(directory.resolve(DIGEST));
     }
+
+    @Test
+    void removingAnImageMakesRoomOnAFullDisk() throws Exception {
+        store = new BlobStore(
+                directory,
+                () -> BlobLimits.RESERVE_BYTES
+                        + CONTENT.length
+                        - store.size(DIGEST).orElse(0L),
+                () -> now);
+        write(0, CONTENT);
+        store.recordNeeded(Set.of(DIGEST));
+        String next = "0".repeat(64);
+        assertThatThrownBy(() -> store.write(next, 0, 4)).hasMessageContaining("stackctl image rm");
+
+        now = now.plus(BlobLimits.HOLD_DURATION).plusSeconds(1);
+        store.collectGarbage(Set.of());
+
+        store.write(next, 0, 4).close();
+    }
 }

@@ -23,14 +23,12 @@ record StackRemoval(CommandContext context, List<String> stacks, LockOption lock
         for (String stack : stacks) {
             printResult(client, removed, stack);
         }
-        var removedStacks = stacks.stream()
-                .filter(stack -> !removed.getNotFoundList().contains(stack))
-                .distinct()
-                .toList();
-        if (waitOptions.detach || removedStacks.isEmpty()) {
+        if (waitOptions.detach) {
             return ExitCode.SUCCESS;
         }
-        return new RemovalWait(context, client, waitOptions).run(removedStacks, new Revision(removed.getRevision()));
+        // A stack that was not found may still have tasks from an interrupted removal.
+        return new RemovalWait(context, client, waitOptions)
+                .run(stacks.stream().distinct().toList(), new Revision(removed.getRevision()));
     }
 
     /** Holds the lock only until the removal is accepted, because a new deploy can run while the old stack is being removed. */
