@@ -9,6 +9,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
+import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,10 @@ public final class StackRollback {
         return switch (release.on(ReleaseOperation.ROLLBACK)) {
             case CANCEL -> ReleaseCancellation.abort(planner, release);
             case UNDO -> lastSettled.map(target -> ReleaseUndo.requested(planner, release, cause(target)));
-            case RESTORE -> lastSettled.map(target -> restore(planner, release.stack(), target));
+            case RESTORE ->
+                RunTemplates.beforeRuns(release.cluster(), release.stack())
+                        .settledBefore()
+                        .map(target -> restore(planner, release.stack(), target));
             case BEGIN, SUPERSEDE, JOIN, RESIZE, APPLY, REFUSE ->
                 throw new IllegalStateException("no rollback in state " + release.state());
         };

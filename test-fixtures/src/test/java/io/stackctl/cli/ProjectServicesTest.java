@@ -226,6 +226,17 @@ class ProjectServicesTest {
     }
 
     @Test
+    void runHidesNoDeployFromARollback() throws IOException {
+        write(WEB_AND_TOOL);
+        run(0, UP);
+        variables.put("TAG", "2");
+        run(0, UP);
+        run(0, "run -d tool");
+        run(0, "rollback");
+        assertThat(services()).contains("web,app:1,2/2");
+    }
+
+    @Test
     void runResolvesNoFailedDeploy() throws IOException {
         write(WEB_AND_TOOL);
         run(0, UP);
