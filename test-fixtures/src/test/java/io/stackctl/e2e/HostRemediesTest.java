@@ -132,4 +132,46 @@ class HostRemediesTest {
                 """.formatted(TestImages.IDLE, mount, settings));
         return (verb + " --resolve-image never -c " + file + " wiki").split(" ", -1);
     }
+
+    @Test
+    void theFilesOfAnUploadAreSavedWhenItsNodeCannotRunTheService(@TempDir Path project) throws IOException {
+        Files.writeString(Files.createDirectory(project.resolve("pages")).resolve("start"), "start");
+        String file = """
+        services:
+          app: {image: '%s', network_mode: none, stop_grace_period: 1ms, x-drain: 0s,
+            volumes: [{type: bind, source: ./pages, target: /pages, x-bind: %s}],
+            deploy: {update_config: {monitor: 1ms}, placement: {constraints: [node.role == %s]}}}
+        """;
+        Path compose =
+                Files.writeString(project.resolve("compose.yml"), file.formatted(TestImages.IDLE, "upload", "worker"));
+        String[] deploy = ("deploy --project --resolve-image never -c " + compose + " notes").split(" ", -1);
+        assertThat(SoakCluster.cli(manager, deploy).all()).startsWith("exit code 0");
+        manager.good("exec", "notes_app", "sh", "-c", "echo written > /pages/own");
+
+        Files.writeString(compose, file.formatted(TestImages.IDLE, "sync", "manager"));
+        String refusal = SoakCluster.cli(manager, deploy).all();
+        assertThat(refusal).contains("has the data that tasks wrote");
+        manager.good(PrintedCommand.in(refusal, "cp", "notes_app:/pages/own " + project.resolve("pages")));
+        manager.good("service", "rm", "notes_app");
+        assertThat(SoakCluster.cli(manager, deploy).all()).startsWith("exit code 0");
+        assertThat(manager.good("exec", "notes_app", "cat", "/pages/own")).contains("written");
+    }
+
+    @Test
+    void doctorExplainsMissingIpv6Addresses(@TempDir Path project) throws IOException {
+        worker.host().setNetwork("echo 1 > /proc/sys/net/ipv6/conf/all/disable_ipv6");
+        Path file = Files.writeString(project.resolve("compose.yml"), """
+        services: {web: {image: '%s', deploy: {replicas: 0}}}
+        networks: {default: {enable_ipv6: true}}
+        """.formatted(TestImages.IDLE));
+        String[] deploy = ("deploy --project --resolve-image never -c " + file + " six").split(" ", -1);
+        String warning = Await.value(
+                "the deploy warns",
+                LabCluster.LIMIT,
+                () -> Optional.of(SoakCluster.cli(manager, deploy).all())
+                        .filter(text -> text.contains("no IPv6 address")));
+        assertThat(manager.run(PrintedCommand.in(warning, "doctor")).all()).contains("disable_ipv6 is 1");
+        manager.good("rm", "six");
+        worker.host().setNetwork("echo 0 > /proc/sys/net/ipv6/conf/all/disable_ipv6");
+    }
 }
