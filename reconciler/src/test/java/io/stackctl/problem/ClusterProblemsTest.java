@@ -15,7 +15,7 @@ import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.cluster.Workload;
 import io.stackctl.cluster.reason.SyncState;
-import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.plan.Deploys;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +38,7 @@ class ClusterProblemsTest {
         return Problems.of(
                 ClusterState.EMPTY.with(List.of(
                         new Change.PutSettings(ClusterSettings.INITIAL.withFormat(format)),
-                        new Change.PutNode(NodeBuilder.node("n1", 1, NOW)
-                                .with(Node.NodeStatus.ready("", SyncState.EXCLUDED), NOW)),
+                        new Change.PutNode(Deploys.node("n1").with(Node.NodeStatus.ready("", SyncState.EXCLUDED), NOW)),
                         quarantine("bank"),
                         quarantine("shop"),
                         new Change.PutBackupStatus(backup))),
