@@ -4,8 +4,10 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Finds the host directory that a restore replaces. Tags can be forged, so only a spec can name it. */
 public final class HostDestination {
@@ -29,6 +31,24 @@ public final class HostDestination {
                     + ", which no service binds with x-backup; deploy that service first, with 0 replicas");
         }
         return path;
+    }
+
+    /**
+     * Splits restores into rounds, with each host directory after those that contain it. A directory is staged beside
+     * itself, so swapping an outer one would take the staged data away.
+     */
+    public static List<List<PlannedRestore>> outermostFirst(BackupSources sources, List<PlannedRestore> restores) {
+        var rounds = new TreeMap<Long, List<PlannedRestore>>();
+        for (PlannedRestore planned : restores) {
+            String path = sources.hostPath(planned.volume()).orElse("");
+            long depth = restores.stream()
+                    .filter(other -> !path.isEmpty() && other.node().equals(planned.node()))
+                    .flatMap(other -> sources.hostPath(other.volume()).stream())
+                    .filter(outer -> path.startsWith(outer + "/"))
+                    .count();
+            rounds.computeIfAbsent(depth, _ -> new ArrayList<>()).add(planned);
+        }
+        return List.copyOf(rounds.values());
     }
 
     /** The restore stops only the tasks that declare the directory as their data. */

@@ -73,7 +73,8 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
         // An unfinished restore keeps its snapshot, unless a backup that is newer than the saved state shows that the
         // restore has finished.
         PlannedRestore.all(saved).stream()
-                .filter(planned -> lost.test(planned.restore().from()))
+                .filter(planned -> lost.test(planned.restore().from())
+                        && !planned.restore().awaitsNode())
                 .forEach(planned -> restores.merge(
                         new VolumeCopy(planned.volume(), planned.restore().from()),
                         planned.restore(),

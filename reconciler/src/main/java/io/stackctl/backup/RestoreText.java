@@ -18,6 +18,18 @@ public final class RestoreText {
                 + (snapshot.live() ? ", which was taken without a pause and may be inconsistent" : "");
     }
 
+    /** Explains why a recovery did not use the other line. A repository cannot tell a successor from a drill. */
+    public static String lineChoice(BackupSnapshot chosen, BackupSnapshot other) {
+        if (!chosen.line().isAfter(other.line())) {
+            return "restoring " + chosen.origin() + "; the repository also has backups of " + other.origin()
+                    + ", which ended earlier and can be selected with --cluster";
+        }
+        return "restoring " + chosen.origin() + ", a copy of the cluster that was itself restored at "
+                + chosen.line().truncatedTo(ChronoUnit.SECONDS)
+                + ". If that was a drill, this is the drill's data, not production's: run"
+                + " `stackctl swarm leave --force` here, and restore again with --cluster " + other.origin();
+    }
+
     private static String age(Duration age) {
         if (age.toDays() > 0) {
             return age.toDays() + "d" + age.toHoursPart() + "h";

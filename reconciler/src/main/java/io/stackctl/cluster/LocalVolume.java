@@ -86,6 +86,14 @@ public record LocalVolume(
             Optional<NodeId> to,
             int minimumNodes,
             String error) {
+        /**
+         * Whether the data is expected on the disk of {@code from}, which has not connected since the cluster was
+         * restored. Such a restore has a directory but no snapshot, and ends when that node connects.
+         */
+        public boolean awaitsNode() {
+            return snapshot.isEmpty() && !directory.isEmpty();
+        }
+
         public Restore withTarget(NodeId node) {
             return new Restore(
                     repository, snapshot, directory, copy, hostname, from, Optional.of(node), minimumNodes, error);
@@ -157,6 +165,9 @@ public record LocalVolume(
 
     /** Whether the restore keeps tasks from mounting the volume on the node. */
     public boolean blocks(Restore restore, NodeId node) {
+        if (restore.awaitsNode()) {
+            return !isOn(node);
+        }
         return restore.from().equals(node) || restore.to().map(node::equals).orElseGet(() -> !isOn(node));
     }
 

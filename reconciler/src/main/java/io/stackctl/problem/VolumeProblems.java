@@ -1,5 +1,6 @@
 package io.stackctl.problem;
 
+import io.stackctl.backup.AbsentVolumes;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.OwningStack;
@@ -38,7 +39,9 @@ public final class VolumeProblems {
             } else if (reportsMissing) {
                 found.addUnresolved(ProblemKind.VOLUME_CONFLICT, name);
             }
-            volume.restores().forEach(restore -> checkRestore(volume, restore, found));
+            volume.restores().stream()
+                    .filter(restore -> !AbsentVolumes.isReconnecting(state, restore))
+                    .forEach(restore -> checkRestore(volume, restore, found));
         }
     }
 

@@ -207,6 +207,11 @@ final class TickDraft {
         return observed.lastContact(node);
     }
 
+    boolean isConnected(NodeId node) {
+        var observation = observed.nodes().get(node);
+        return observation != null && observation.connected();
+    }
+
     /** Whether no node is down or drained, so that all tasks can stay where they are. */
     boolean allNodesKeepTasks() {
         if (allNodesKeepTasks.isEmpty()) {

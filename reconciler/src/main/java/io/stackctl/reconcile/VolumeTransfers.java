@@ -16,6 +16,7 @@ final class VolumeTransfers implements Stage {
 
         if (draft.sweeps()) {
             draft.state().volumes().forEach(volume -> expire(draft, volume));
+            draft.state().volumes().forEach(volume -> releaseReconnected(draft, volume));
         }
         for (var service : draft.services()) {
             if (!service.removing() && !draft.state().volumes().isEmpty()) {
@@ -36,6 +37,20 @@ final class VolumeTransfers implements Stage {
                 draft.put(new Change.PutVolume(volume.with(Optional.empty())));
             }
         });
+    }
+
+    private static void releaseReconnected(TickDraft draft, LocalVolume volume) {
+        if (volume.restores().stream().noneMatch(LocalVolume.Restore::awaitsNode)) {
+            return;
+        }
+        // A new session need not change the state.
+        draft.requestAnotherSweep();
+        var remaining = volume.restores().stream()
+                .filter(restore -> !(restore.awaitsNode() && draft.isConnected(restore.from())))
+                .toList();
+        if (remaining.size() < volume.restores().size()) {
+            draft.put(new Change.PutVolume(volume.withRestores(remaining)));
+        }
     }
 
     private static boolean usesVolumeInTransfer(TickDraft draft, Task task) {

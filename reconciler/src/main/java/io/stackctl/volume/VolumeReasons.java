@@ -124,6 +124,12 @@ public final class VolumeReasons {
 
     public static String restoreInProgress(String volume, LocalVolume.Restore restore) {
         var cancel = "`stackctl backup restore --cancel " + volume + "`";
+        if (restore.awaitsNode()) {
+            return "volume " + volume + " was on node " + restore.hostname()
+                    + ", which has not reconnected since the cluster was restored; restore its copy with `stackctl backup restore --from "
+                    + restore.hostname() + " --node NODE " + volume + "`, or accept the data on the new nodes with "
+                    + cancel;
+        }
         if (restore.snapshot().isEmpty()) {
             return "volume " + volume + " was on node " + restore.hostname()
                     + " and has no backup; abandon the data with " + cancel;

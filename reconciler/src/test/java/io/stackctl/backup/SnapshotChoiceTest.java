@@ -60,6 +60,15 @@ class SnapshotChoiceTest {
     }
 
     @Test
+    void aRecoveryWarnsThatASuccessorMayBeADrill() {
+        var original = backup(PRODUCTION, 1);
+        var successor = backup(restored(PRODUCTION, 2), 3);
+        assertThat(RestoreText.lineChoice(successor, original))
+                .contains("the drill's data", "--cluster " + original.origin());
+        assertThat(RestoreText.lineChoice(backup(PRODUCTION, 50), successor)).doesNotContain("drill");
+    }
+
+    @Test
     void aRecoveryRefusesToChooseBetweenCopiesThatBothRan() {
         var all = List.of(backup(PRODUCTION, 1), backup(restored(PRODUCTION, 2), 3), backup(PRODUCTION, 4));
 

@@ -186,6 +186,85 @@ class BackupRemediesTest {
         b.awaitReady(a);
     }
 
+    /** Runs a global service on worker b, loses the manager, and returns the command that restores it from a file. */
+    private String fileRecovery() throws IOException {
+        b.join(a, "worker");
+        b.volumes.write("all_data", "saved");
+        a.good("backup repository add --schedule @yearly " + repository());
+        a.good(a.deployment("all", """
+        services:
+          db: {<<: *app, volumes: [data:/data], deploy: {mode: global, %s, placement: {constraints: [node.role == worker]}}}
+        volumes: {data: {}}
+        """.formatted(RemedyHost.QUICK)));
+        a.good("backup now all");
+        String backup = a.path("cluster.backup") + " " + passphrase;
+        a.good("cluster backup -o " + backup);
+        a.good("swarm leave --force");
+        return "cluster restore " + backup + " " + a.addresses();
+    }
+
+    @Test
+    void aWorkersReplacementWaitsForTheDataOfAGlobalService() throws IOException {
+        String restore = fileRecovery();
+        b.good("swarm leave --force");
+        assertThat(a.good(restore)).contains("tasks on new nodes wait");
+        try (var c = new RemedyHost(root, "c")) {
+            c.join(a, "worker");
+            String reason = a.await("ps --no-trunc all", "has not reconnected");
+            assertThat(c.containers("all_db")).isEmpty();
+            a.good("node rm --force b");
+            a.follow(reason, "backup restore --from", "NODE -> c");
+            assertThat(c.dataOf("all_db")).isEqualTo("saved");
+        }
+    }
+
+    @Test
+    void aWorkerThatReconnectsKeepsItsTaskAndHoldsBackNoNewNode() throws IOException {
+        String restore = fileRecovery();
+        var before = b.containers("all_db");
+        a.good(restore);
+        try (var c = new RemedyHost(root, "c")) {
+            c.join(a, "worker");
+            assertThat(c.dataOf("all_db")).isEmpty();
+            assertThat(b.containers("all_db")).hasSize(1).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void nestedHostDirectoriesAreRestoredTogether() throws IOException {
+        List<String> files = List.of("site/row", "site/uploads/row");
+        for (String file : files) {
+            a.write(file, "saved");
+        }
+        a.good("backup repository add " + repository());
+        String bind = "{type: bind, source: '%s', target: %s, " + SCHEDULED + "}";
+        a.good(a.deployment(
+                "shop",
+                "services: {db: {<<: *app, volumes: [%s, %s]}}"
+                        .formatted(
+                                bind.formatted(a.path("site"), "/a"), bind.formatted(a.path("site/uploads"), "/b"))));
+        a.good("backup now shop");
+        for (String file : files) {
+            a.write(file, "unsaved");
+        }
+
+        String restored = a.good("backup restore shop");
+
+        assertThat(files).allSatisfy(file -> assertThat(Path.of(a.path(file))).hasContent("saved"));
+        Path kept = Path.of(restored.replaceFirst("(?s).*kept in (\\S+/site\\.replaced\\S+).*", "$1"));
+        assertThat(kept.resolve("uploads/row")).hasContent("unsaved");
+        assertThat(kept.toFile().list()).containsExactlyInAnyOrder("row", "uploads");
+    }
+
+    @Test
+    void missingPacksAreRecordedAsDamage() throws IOException {
+        backUpOn(a);
+        Commands.require(List.of("find", root + "/nas/data", "-type", "f", "-delete"));
+        assertThat(a.refused("backup verify")).contains("damaged");
+        assertThat(a.output("doctor")).contains("repository nas is damaged");
+        assertThat(a.refused("backup verify shop")).contains("damaged");
+    }
+
     @Test
     void aStalledRestoreIsShownAndCanceled() throws IOException {
         backUpOn(a);

@@ -95,7 +95,14 @@ final class HostVolumes {
             // Nothing ties the tasks to that node, so they may be scheduled here.
             var _ = used.expect(name);
         }
-        if (cluster.state().nodes().contains(copy.node())) {
+        boolean remains = cluster.state().nodes().contains(copy.node());
+        if (remains && users.isGlobal(name)) {
+            cluster = cluster.with(AbsentVolumes.holdUntilConnected(saved, cluster.state(), copy));
+            warnings.add(location
+                    + ", which has to reconnect; tasks on new nodes wait until it does, until you restore that copy,"
+                    + " or until you accept the data on those nodes with `stackctl backup restore --cancel " + name
+                    + "`");
+        } else if (remains) {
             warnings.add(location + ", which has to reconnect");
         } else if (users.isGlobal(name) && saved.nodes().contains(copy.node())) {
             // The node returns with a new ID, and perhaps with a new disk.

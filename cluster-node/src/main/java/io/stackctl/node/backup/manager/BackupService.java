@@ -3,6 +3,7 @@ package io.stackctl.node.backup.manager;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.stackctl.backup.AbsentVolumes;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
@@ -129,6 +130,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
             var users = VolumeUsers.of(state);
             restores.stream()
                     .filter(planned -> access.canSee(users, planned.volume()))
+                    .filter(planned -> !AbsentVolumes.isReconnecting(state, planned.restore()))
                     .forEach(planned -> reply.addRestores(UnfinishedRestore.newBuilder()
                             .setVolume(planned.volume())
                             .setNode(planned.restore().hostname())

@@ -119,12 +119,10 @@ public final class RepositoryRecovery implements AutoCloseable {
         try {
             var chosen = SnapshotChoice.forRecovery(states, all);
             var others = states.stream()
-                    .map(BackupSnapshot::origin)
-                    .filter(origin -> !origin.equals(chosen.origin()))
+                    .filter(other -> !other.origin().equals(chosen.origin()))
                     .toList();
             if (!others.isEmpty()) {
-                warnings.add("restoring " + chosen.origin() + "; the repository also has backups of " + others.getLast()
-                        + ", which ended earlier and can be selected with --cluster");
+                warnings.add(RestoreText.lineChoice(chosen, others.getLast()));
             }
             return chosen;
         } catch (RestoreRefusal refusal) {

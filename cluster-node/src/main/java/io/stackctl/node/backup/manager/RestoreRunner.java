@@ -29,6 +29,7 @@ import io.stackctl.wire.proto.VolumeCommand;
 import io.stackctl.wire.proto.VolumeRestore;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +51,17 @@ record RestoreRunner(
         Operation operation,
         List<PlannedRestore> restores) {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreRunner.class);
+
+    /** What to download. Only the first round is downloaded while the services run. */
+    private record Downloads(
+            List<List<PlannedRestore>> rounds, List<BackupSnapshot> snapshots, boolean skipSpaceCheck) {}
+
+    private Downloads downloads(List<BackupSnapshot> snapshots, boolean skipSpaceCheck) {
+        return new Downloads(
+                HostDestination.outermostFirst(new BackupSources(operation.state()), restores),
+                snapshots,
+                skipSpaceCheck);
+    }
 
     /** Fails if the restore could not begin now. */
     void check(ClusterState stateAtPlanning, List<BackupSnapshot> snapshots) throws StatusException {
@@ -80,11 +92,8 @@ record RestoreRunner(
         var calls = new ArrayList<NodeCall>();
         var currentGuard = new AtomicReference<AbortCheck>(operation);
         try {
-            stage(
-                    snapshots,
-                    skipSpaceCheck,
-                    () -> Objects.requireNonNull(currentGuard.get()).check(),
-                    calls);
+            Downloads downloads = downloads(snapshots, skipSpaceCheck);
+            stage(downloads, 0, () -> Objects.requireNonNull(currentGuard.get()).check(), calls);
             operation.reportStep("Stopping the services and replacing their data");
             ticket.stopping().report(operation);
             operation.apply(
@@ -93,7 +102,7 @@ record RestoreRunner(
                     state -> RestoreOperations.begin(state, stateAtPlanning, restores));
             currentGuard.set(operation.withoutClient());
             try {
-                swap(calls, ticket.commitRequest());
+                swap(downloads, calls, ticket.commitRequest());
             } catch (StatusException failure) {
                 if (failure.getStatus().getCode() == Status.Code.UNAVAILABLE) {
                     throw failure;
@@ -120,8 +129,9 @@ record RestoreRunner(
                     .toList()) {
                 snapshots.addAll(OpenRepository.of(operation.state(), name).snapshots(this::requireNotCanceled));
             }
-            stage(snapshots, false, this::requireNotCanceled, calls);
-            swap(calls, new RequestId(UUID.randomUUID().toString()));
+            Downloads downloads = downloads(snapshots, false);
+            stage(downloads, 0, this::requireNotCanceled, calls);
+            swap(downloads, calls, new RequestId(UUID.randomUUID().toString()));
         } catch (StatusException failure) {
             LOG.warn(
                     "cannot restore {}: {}", describeVolumes(), BackupSchedule.errorSummary(Operation.reason(failure)));
@@ -147,18 +157,18 @@ record RestoreRunner(
                         + " is no longer in the repository; restore another one"));
     }
 
-    private void stage(List<BackupSnapshot> snapshots, boolean skipSpaceCheck, AbortCheck guard, List<NodeCall> calls)
+    private void stage(Downloads downloads, int round, AbortCheck guard, List<NodeCall> calls)
             throws StatusException, InterruptedException {
         var state = operation.state();
         var users = VolumeUsers.of(state);
         var sources = new BackupSources(state);
-        for (var planned : restores) {
-            var snapshot = snapshot(planned, snapshots);
+        for (var planned : downloads.rounds().get(round)) {
+            var snapshot = snapshot(planned, downloads.snapshots());
             var command = VolumeRestore.newBuilder()
                     .setRepository(OpenRepository.of(state, planned.restore().repository())
                             .access())
                     .setSnapshot(snapshot.id())
-                    .setSkipSpaceCheck(skipSpaceCheck)
+                    .setSkipSpaceCheck(downloads.skipSpaceCheck())
                     .setReportDamage(true)
                     .setHostPath(hostPath(sources, planned, snapshot).orElse(""))
                     .addAllTags(snapshot.tags())
@@ -208,7 +218,8 @@ record RestoreRunner(
                         planned.volume().substring(0, planned.volume().length() - directory.length() + stack.length()));
     }
 
-    private void swap(List<NodeCall> calls, RequestId commit) throws StatusException, InterruptedException {
+    private void swap(Downloads downloads, List<NodeCall> calls, RequestId commit)
+            throws StatusException, InterruptedException {
         var detached = operation.withoutClient();
         long deadline = System.nanoTime() + BackupLimits.TASK_STOP_TIMEOUT.toNanos();
         while (!RestoreOperations.tasksYetToStop(operation.state(), restores).isEmpty()) {
@@ -216,29 +227,36 @@ record RestoreRunner(
             detached.sleepBeforeNextPoll(deadline, "the tasks of " + describeVolumes() + " did not stop in time");
         }
         try (var _ = reservations.reserve(Reservations.LockSet.forSwap(restores), detached)) {
-            activate(calls, commit, detached);
+            activate(downloads, calls, commit, detached);
         }
     }
 
-    private void activate(List<NodeCall> calls, RequestId commit, Operation detached)
+    private void activate(Downloads downloads, List<NodeCall> calls, RequestId commit, Operation detached)
             throws StatusException, InterruptedException {
-        // Confirms with a quorum that this manager still leads.
-        detached.store("confirm the restore of " + describeVolumes(), _ -> List.of());
-        requireNotCanceled();
-        for (var call : calls) {
-            call.send(ExecInput.newBuilder().setActivate(true));
-        }
-        var kept = new ArrayList<String>();
-        for (var call : calls) {
-            kept.add(detached.awaitResult(call).getKept());
+        var kept = new HashMap<PlannedRestore, String>();
+        for (int round = 0; round < downloads.rounds().size(); round++) {
+            int first = round == 0 ? 0 : calls.size();
+            if (round > 0) {
+                new RestoreRunner(nodes, reservations, completed, detached, restores)
+                        .stage(downloads, round, this::requireNotCanceled, calls);
+            }
+            // Confirms with a quorum that this manager still leads.
+            detached.store("confirm the restore of " + describeVolumes(), _ -> List.of());
+            requireNotCanceled();
+            for (var call : calls.subList(first, calls.size())) {
+                call.send(ExecInput.newBuilder().setActivate(true));
+            }
+            var results = calls.listIterator(first);
+            for (var planned : downloads.rounds().get(round)) {
+                kept.put(planned, detached.awaitResult(results.next()).getKept());
+            }
         }
         detached.apply(
                 commit,
                 "commit the restore of " + describeVolumes(),
                 state -> RestoreOperations.commit(state, restores));
-        for (int index = 0; index < restores.size(); index++) {
-            var planned = restores.get(index);
-            completed.add(planned, operation.state().revision(), kept.get(index));
+        for (var planned : restores) {
+            completed.add(planned, operation.state().revision(), Objects.requireNonNull(kept.get(planned)));
             LOG.info(
                     "restored {} on node {} from snapshot {}",
                     planned.volume(),

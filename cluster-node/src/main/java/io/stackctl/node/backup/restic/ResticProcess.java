@@ -55,6 +55,10 @@ record ResticProcess(
 
     private static final int MAX_OPEN_ATTEMPTS = 3;
 
+    /** Restic 0.14 retries every read of a missing or truncated pack, for most of a minute each. */
+    private static final Pattern LOST_PACK = Pattern.compile(
+            "(?m)^(pack [0-9a-f]+: (does not exist|unexpected file size)|Load\\(<data/.*(no such file|does not exist))");
+
     interface Parser<T> {
         T read(InputStream output) throws IOException;
     }
@@ -140,6 +144,7 @@ record ResticProcess(
                     () -> {
                         deadline.run();
                         requireResponse(restic, stall);
+                        requireNoLostPack(subcommand, restic);
                         reportProgress(subcommand, restic.process());
                     },
                     () -> stop(restic.process()));
@@ -153,6 +158,15 @@ record ResticProcess(
         }
         if (stall.isStalled()) {
             throw ResticFailure.of(access, new ChildProcess.Result(1, errors + "Fatal: it does not respond"));
+        }
+    }
+
+    /** Ends a verification whose result is already known. */
+    private void requireNoLostPack(String subcommand, ChildProcess restic) throws ResticFailure {
+        boolean verifies = subcommand.equals("check") || subcommand.equals("dump");
+        String errors = restic.diagnosticOutput();
+        if (verifies && LOST_PACK.matcher(errors).find()) {
+            throw ResticFailure.of(access, new ChildProcess.Result(1, errors));
         }
     }
 
