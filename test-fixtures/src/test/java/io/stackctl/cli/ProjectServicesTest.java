@@ -237,6 +237,32 @@ class ProjectServicesTest {
     }
 
     @Test
+    void runSettlesNoFailedFirstDeploy() throws IOException {
+        write(WEB_AND_TOOL);
+        variables.put("TAG", "missing");
+        run(4, UP);
+        assertThat(run(1, "run -d tool").err()).contains("complete a deploy").doesNotContain("rollback");
+        variables.remove("TAG");
+        run(0, UP);
+        run(0, "run -d tool");
+    }
+
+    @Test
+    void runSettlesNoPausedUpdate() throws IOException {
+        write(WEB_AND_TOOL);
+        run(0, UP);
+        for (String undo : List.of("abort shop", "rollback shop")) {
+            variables.put("TAG", "missing");
+            run(4, UP + " --on-failure pause");
+            variables.remove("TAG");
+            assertThat(run(1, "run -d tool").err()).contains("stackctl rollback shop");
+            run(0, undo);
+            run(0, "run -d tool");
+            assertThat(services()).contains("web,app:1,2/2");
+        }
+    }
+
+    @Test
     void runResolvesNoFailedDeploy() throws IOException {
         write(WEB_AND_TOOL);
         run(0, UP);

@@ -117,7 +117,8 @@ final class RunTemplate {
         apply(input, request);
     }
 
-    private void requireDeployable(List<ServiceState> services) throws CommandException {
+    private void requireDeployable(List<ServiceState> services)
+            throws CommandException, ClusterException, InterruptedException {
         if (!services.isEmpty()
                 && services.stream().noneMatch(state -> state.spec().labels().containsKey(ProjectLifecycle.LABEL))) {
             throw notDeployed("stack " + stack + " was deployed without --project");
@@ -125,6 +126,20 @@ final class RunTemplate {
         if (services.stream().anyMatch(state -> state.service().canary().isPresent())) {
             throw notDeployed("stack " + stack + " has an unfinished canary release");
         }
+        requireNoStoppedRelease();
+    }
+
+    /** The template's revision would settle, which ends the release and makes its mixed state a rollback target. */
+    private void requireNoStoppedRelease() throws CommandException, ClusterException, InterruptedException {
+        StackRevision.Result result =
+                fetchStack().flatMap(Stack::current).map(StackRevision::result).orElse(StackRevision.Result.SETTLED);
+        if (result != StackRevision.Result.PAUSED && result != StackRevision.Result.FAILED) {
+            return;
+        }
+        Optional<String> rollback = new AwaitedStack(stack).rollbackCommand(client);
+        throw CommandException.error("run cannot add service " + shortName + " because the release of stack " + stack
+                + " has failed or is paused; complete a deploy first"
+                + rollback.map(", or roll back with: "::concat).orElse(""));
     }
 
     private CommandException notDeployed(String obstacle) {
