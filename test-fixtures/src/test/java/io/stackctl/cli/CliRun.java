@@ -75,7 +75,7 @@ public record CliRun(int code, String out, String err) {
         return run(environment, input, ClusterClient::connect, arguments);
     }
 
-    private static CliRun run(
+    static CliRun run(
             Map<String, String> environment, String input, CommandContext.Connector connector, String... arguments) {
         return run(environment, input, connector, new ByteArrayOutputStream(), false, arguments);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.linesOf;
 
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.fixtures.lab.Fabric;
 import io.stackctl.fixtures.lab.Lab;
@@ -222,6 +223,8 @@ class HostNetworkTest {
                 first.address());
 
         assertThat(joined.all()).contains("joined a swarm as a worker", "traffic does not pass", "Behind NAT, forward");
+        assertThat(first.run(PrintedCommand.in(joined.all(), "doctor")).out().lines())
+                .anyMatch(line -> line.contains("UDP port 4789") && line.contains(spare.name()));
 
         fabric.outside(
                 "nft 'add rule ip router in ip daddr %s th dport { 2377, 4789 } dnat to 10.2.5.7'".formatted(outer));

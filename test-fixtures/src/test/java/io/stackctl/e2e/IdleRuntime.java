@@ -49,6 +49,7 @@ public final class IdleRuntime implements ContainerRuntime {
     private final Map<String, ContainerDefinition> definitions = new ConcurrentHashMap<>();
     private final MemoryImages stored = new MemoryImages();
     private final Set<String> rateLimited = ConcurrentHashMap.newKeySet();
+    private volatile Runnable onLookUp = () -> {};
     private volatile boolean silent;
     private volatile boolean refusesStops;
     private volatile Optional<Function<ContainerCommand.ExecConfig, ContainerCommand>> commands = Optional.empty();
@@ -90,6 +91,11 @@ public final class IdleRuntime implements ContainerRuntime {
             @Override
             public void close() {}
         });
+    }
+
+    /** Runs the action before the registry responds to a lookup. */
+    void onLookUp(Runnable action) {
+        onLookUp = action;
     }
 
     void useHostname(String name) {
@@ -167,6 +173,7 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> login) throws RuntimeFailure {
+        onLookUp.run();
         if (rateLimited.contains(reference)) {
             throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "toomanyrequests");
         }

@@ -49,7 +49,7 @@ final class RemedyHost implements AutoCloseable {
         installDocker("exit 1");
     }
 
-    /** The image {@code crash} exits at once, and {@code unstartable} never starts. */
+    /** The image {@code crash} exits at once, as does a task with {@code CRASH_IF_2=2}, and {@code unstartable} never starts. */
     private Optional<String> prepare(ContainerDefinition container) throws RuntimeFailure {
         String image = container.spec().container().image();
         if (image.startsWith("unstartable")) {
@@ -63,7 +63,8 @@ final class RemedyHost implements AutoCloseable {
                         volume.effectiveDriver().options());
             }
         }
-        return image.startsWith("crash") ? Optional.of("out of cheese\n") : Optional.empty();
+        boolean crashes = image.startsWith("crash") || container.environment().contains("CRASH_IF_2=2");
+        return crashes ? Optional.of("out of cheese\n") : Optional.empty();
     }
 
     /** Replaces the Docker CLI that commands call with a shell script. */

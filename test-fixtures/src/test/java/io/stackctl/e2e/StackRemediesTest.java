@@ -18,6 +18,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows the advice about releases, services, networks, images and projects on a single node. */
 @Tag("cluster")
@@ -90,6 +94,7 @@ class StackRemediesTest {
         host.good(release("app:1"));
 
         String crashed = host.refused(broken("crash"));
+        assertThat(crashed).doesNotContain("--on-failure keep");
         assertThat(host.follow(crashed, "logs")).contains("out of cheese");
         host.follow(crashed, "rollback");
         assertRuns("app:1");
@@ -293,7 +298,7 @@ class StackRemediesTest {
                   "inspect --format={{len"*) echo 1 linux/amd64 ;;
                   inspect*) echo '[{"Id":"sha256:manifest","Descriptor":{}}]' ;;
                   save*) exec tar -C '%s' -c layer config manifest.json ;;
-                  *) exit 1 ;;
+                  *) test "$1" = build ;;
                 esac
                 """.formatted(host.path("saved")));
         return "stackctl.internal/" + name + "@sha256:" + image.config().digest();
@@ -524,5 +529,84 @@ class StackRemediesTest {
                             HttpResponse.BodyHandlers.ofString())
                     .body();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"deploy, pause", "deploy, rollback", "service, pause"})
+    void theLastServingTaskIsReplacedOnRequest(String command, String action) throws IOException {
+        String settings = "image: 'app:%d', environment: ['CRASH_IF_2={{.Task.Slot}}'], deploy: {replicas: %d, "
+                + RemedyHost.QUICK.replace("update_config: {", "update_config: {failure_action: " + action + ", ")
+                + "}";
+        host.good(web(settings.formatted(1, 1)));
+        host.good("service scale -d " + web + "=2");
+        host.await("doctor", "times in a row");
+        boolean deploy = command.equals("deploy");
+        String update =
+                deploy ? web(settings.formatted(2, 2)) : "service update --no-resolve-image --image app:2 " + web;
+        String override = deploy ? " --on-failure keep" : " --update-failure-action continue";
+        String running = "service ps --format {{.Name}},{{.Image}},{{.CurrentState}} " + web;
+
+        assertThat(host.refused(update)).contains("last serving task of " + web + " was kept", override);
+        assertThat(host.good(running)).contains(".1,app:1,Running");
+        host.good(update + override + " --detach");
+        host.await(running, ".1,app:2,Running");
+    }
+
+    @Test
+    void theHistoryShowsWhetherAnInterruptedDeployWasAccepted() throws Exception {
+        host.good(release("app:1") + " -m first");
+        var asked = new CompletableFuture<Boolean>();
+        var response = new CompletableFuture<Boolean>();
+        host.daemon.engine().onLookUp(() -> {
+            asked.complete(true);
+            response.join();
+        });
+        String deploy = release("app:2").replace("never", "always") + " -m interrupted";
+        String notice;
+        try {
+            notice = host.interrupt(
+                    deploy, "", _ -> Await.until("the manager has the request", LocalDaemon.LIMIT, asked::isDone));
+            assertThat(host.follow(notice, "history")).contains("first").doesNotContain("interrupted");
+            assertRuns("app:1");
+        } finally {
+            response.complete(true);
+        }
+        host.good(deploy);
+        assertThat(host.follow(notice, "history")).containsOnlyOnce("interrupted");
+    }
+
+    @Test
+    void anImageWhoseLayersAreLostIsBuiltAgain() throws Exception {
+        buildLocally("lost:1", 5);
+        host.write(stack + "/Dockerfile", "FROM scratch");
+        String settings = "image: 'lost:1', build: ., deploy: {replicas: %d, " + RemedyHost.QUICK + "}";
+        host.good(web(settings.formatted(0)) + " --build");
+        Files.delete(host.daemon.data().resolve("images").resolve(new RandomImage(5).top()));
+        host.good("service scale -d " + web + "=1");
+        String error = host.await("ps --no-trunc " + stack, "no manager has its layers");
+        host.follow(error, "deploy --build", web(settings.formatted(1)).substring("deploy ".length()));
+        assertThat(host.containers(web)).hasSize(1);
+    }
+
+    @Test
+    void largeFilesWhoseLayersAreLostAreUploadedAgain() throws IOException {
+        var noise = new byte[8 << 20];
+        new Random(1).nextBytes(noise);
+        Files.write(Path.of(host.write(stack + "/site/video", "")), noise);
+        String settings = "volumes: ['./site:/site:ro'], deploy: {replicas: %d, " + RemedyHost.QUICK + "}";
+        host.good(web(settings.formatted(0)) + " --project");
+        Commands.require(List.of(
+                "find",
+                host.path("data/images"),
+                "-type",
+                "f",
+                "-newer",
+                host.path(stack + "/compose.yml"),
+                "-delete"));
+        host.good("service scale -d " + web + "=1");
+        String error = host.await("ps --no-trunc " + stack, "no manager has its layers");
+        host.follow(error, "deploy --project", web(settings.formatted(1)).substring("deploy ".length()));
+        assertThat(host.containers(web).getFirst().files().getFirst().source().resolve("video"))
+                .hasSize(noise.length);
     }
 }

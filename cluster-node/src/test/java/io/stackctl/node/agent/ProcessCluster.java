@@ -53,6 +53,7 @@ public final class ProcessCluster implements AutoCloseable {
     private final Server server;
     private final Path directory;
     private Agent agent;
+    private boolean expectsBugs;
     /**
      * Gives each agent its own state file. The worker keeps running, so a later agent must not load what an earlier one
      * saved.
@@ -200,7 +201,14 @@ public final class ProcessCluster implements AutoCloseable {
         var bugs = manager.metrics().bugs();
         server.shutdownNow();
         manager.close();
-        ContainedBugs.assertNone(bugs);
+        if (!expectsBugs) {
+            ContainedBugs.assertNone(bugs);
+        }
+    }
+
+    /** For a test that damages the state on purpose. */
+    public void expectBugs() {
+        expectsBugs = true;
     }
 
     /** Restarts the agent as one of the current version, and waits until the manager knows. */

@@ -12,6 +12,7 @@ import io.stackctl.cli.listing.NodeConditions;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.Expectation;
+import io.stackctl.cli.progress.LastServingTask;
 import io.stackctl.cli.progress.Limits;
 import io.stackctl.cli.progress.PartialStatus;
 import io.stackctl.cli.progress.ProgressEvent;
@@ -170,6 +171,12 @@ public final class DeployWait {
                 .flatMap(service -> Verdict.stopCause(service).stream())
                 .toList();
         var hints = new ArrayList<String>();
+        List<Task> alreadyBroken = failures.inBrokenSlots(failedTasks);
+        for (ServiceState service : status.services()) {
+            if (alreadyBroken.stream().anyMatch(failed -> LastServingTask.wasKept(status, service, failed))) {
+                hints.add(keptTaskHint(service));
+            }
+        }
         hints.add(Stream.concat(blamed.stream(), failures.all().stream())
                 .flatMap(group -> troubleshootingHint(group.first(), status).stream())
                 .findFirst()
@@ -182,6 +189,16 @@ public final class DeployWait {
                 awaited.operation() + outcome + failures.explain(reason, failedTasks, tasks),
                 hints,
                 failures.repeatedExcept(blamed, causes));
+    }
+
+    private String keptTaskHint(ServiceState service) {
+        String override = switch (awaited) {
+            case AwaitedStack _ -> "deploy with --on-failure keep";
+            case AwaitedService _ -> "update with --update-failure-action continue";
+        };
+        return "The last serving task of " + service.name()
+                + " was kept, because the new version failed in a replica that was already failing."
+                + " Repair that replica or add one. To replace the task at the risk of an outage, " + override;
     }
 
     /**

@@ -6,12 +6,14 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.rollout.SlotHealth;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Counts the tasks that fail while a command waits, by service and cause, so that each cause is reported once. */
 final class TaskFailures {
@@ -35,6 +37,9 @@ final class TaskFailures {
      * rollback stops it.
      */
     private final Map<String, Task> unhealthyTasks = new HashMap<>();
+
+    /** The tasks of slots that were already broken, by task ID. A rollback may remove them before the wait ends. */
+    private final Map<String, Task> tasksInBrokenSlots = new HashMap<>();
 
     private record GroupKey(ServiceId service, String cause) {
         static GroupKey of(Task task) {
@@ -99,13 +104,23 @@ final class TaskFailures {
         return true;
     }
 
-    /** Remembers whether a running task is unhealthy, in case a rollout later fails because of it. */
+    /** Remembers whether a task is unhealthy or in a broken slot, in case a rollout later fails because of it. */
     void observe(Task task) {
+        if (SlotHealth.inheritsFailures(task.attempts()) && tasksInBrokenSlots.size() < Limits.MAX_FAILED_TASKS) {
+            tasksInBrokenSlots.put(task.id().value(), task);
+        }
         if (task.status().unhealthy() && unhealthyTasks.size() < Limits.MAX_FAILED_TASKS) {
             unhealthyTasks.put(task.id().value(), task);
         } else if (task.alive() && !task.status().unhealthy()) {
             unhealthyTasks.remove(task.id().value());
         }
+    }
+
+    /** Returns the tasks with the given IDs whose slots were already failing under an earlier version. */
+    List<Task> inBrokenSlots(List<String> failedTasks) {
+        return failedTasks.stream()
+                .flatMap(id -> Stream.ofNullable(tasksInBrokenSlots.get(id)))
+                .toList();
     }
 
     /** Replaces each task ID in a rollout's status message with that task's cause of failure, where it is known. */

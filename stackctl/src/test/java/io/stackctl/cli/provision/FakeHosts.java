@@ -21,6 +21,8 @@ import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusReply;
 import io.stackctl.wire.proto.DaemonStatusRequest;
+import io.stackctl.wire.proto.DiagnoseReply;
+import io.stackctl.wire.proto.DiagnoseRequest;
 import io.stackctl.wire.proto.InitClusterReply;
 import io.stackctl.wire.proto.InitClusterRequest;
 import io.stackctl.wire.proto.JoinClusterReply;
@@ -29,8 +31,12 @@ import io.stackctl.wire.proto.JoinTokenReply;
 import io.stackctl.wire.proto.JoinTokenRequest;
 import io.stackctl.wire.proto.LeaveClusterReply;
 import io.stackctl.wire.proto.LeaveClusterRequest;
+import io.stackctl.wire.proto.ListNetworksReply;
+import io.stackctl.wire.proto.ListNetworksRequest;
 import io.stackctl.wire.proto.ListNodesReply;
 import io.stackctl.wire.proto.ListNodesRequest;
+import io.stackctl.wire.proto.ListStacksReply;
+import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksReply;
 import io.stackctl.wire.proto.ListTasksRequest;
 import io.stackctl.wire.proto.RemoveNodeReply;
@@ -110,6 +116,10 @@ final class FakeHosts implements AutoCloseable {
 
     /** Runs the command that the message recommends on the host, and returns its output. It must succeed. */
     String follow(String name, String message, String prefix, String... completions) {
+        return run(name, 0, PrintedCommand.in(message, prefix, completions));
+    }
+
+    String run(String name, int expectedCode, String... arguments) {
         output.reset();
         var there = new CommandContext(
                 context.terminal(),
@@ -117,9 +127,9 @@ final class FakeHosts implements AutoCloseable {
                 context.clock(),
                 _ -> host(name).connect(),
                 new GlobalOptions());
-        int code = Stackctl.run(there, PrintedCommand.in(message, prefix, completions));
+        int code = Stackctl.run(there, arguments);
         String printed = output.toString(StandardCharsets.UTF_8);
-        assertThat(code).as(printed).isZero();
+        assertThat(code).as(printed).isEqualTo(expectedCode);
         return printed;
     }
 
@@ -246,12 +256,14 @@ final class FakeHosts implements AutoCloseable {
 
         @Override
         public void status(DaemonStatusRequest request, StreamObserver<DaemonStatusReply> to) {
-            String membership = nodes.containsKey(name) ? "active" : "inactive";
+            Node node = nodes.get(name);
+            String membership = node != null ? "active" : "inactive";
             respond(
                     to,
                     DaemonStatusReply.newBuilder()
                             .setState(host(name).locked ? "locked" : membership)
                             .setNodeId(name)
+                            .setManager(node != null && node.role() == Node.Role.MANAGER)
                             .build());
         }
 
@@ -301,8 +313,25 @@ final class FakeHosts implements AutoCloseable {
         }
 
         @Override
+        public void listStacks(ListStacksRequest request, StreamObserver<ListStacksReply> to) {
+            respond(to, ListStacksReply.getDefaultInstance());
+        }
+
+        @Override
+        public void listNetworks(ListNetworksRequest request, StreamObserver<ListNetworksReply> to) {
+            respond(to, ListNetworksReply.getDefaultInstance());
+        }
+
+        @Override
+        public void diagnose(DiagnoseRequest request, StreamObserver<DiagnoseReply> to) {
+            respond(to, DiagnoseReply.getDefaultInstance());
+        }
+
+        @Override
         public void listTasks(ListTasksRequest request, StreamObserver<ListTasksReply> to) {
-            respond(to, ListTasksReply.getDefaultInstance());
+            var reply = ListTasksReply.newBuilder();
+            nodes.values().forEach(node -> reply.addNodes(NodeCodec.toMessage(node)));
+            respond(to, reply.build());
         }
 
         @Override

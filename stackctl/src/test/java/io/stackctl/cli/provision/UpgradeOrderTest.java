@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
+import io.stackctl.fixtures.PrintedCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,5 +125,13 @@ class UpgradeOrderTest {
         hosts.follow("c", refusal(), "swarm unlock");
         upgrade();
         assertThat(hosts.changes).contains("install c");
+    }
+
+    @Test
+    void doctorNamesTheNodeAtWhichAnUpgradeStopped() {
+        hosts.host("d").afterInstallation = () -> hosts.setState("d", Node.State.DOWN);
+        // Over SSH, doctor does not probe the managers' addresses.
+        String[] doctor = PrintedCommand.in(refusal(), "doctor", "doctor -> --host ssh://b doctor");
+        assertThat(hosts.run("b", 1, doctor)).containsPattern("node d +down");
     }
 }

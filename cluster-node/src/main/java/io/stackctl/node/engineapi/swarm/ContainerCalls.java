@@ -176,7 +176,7 @@ final class ContainerCalls implements SwarmEndpoints.Group {
                     throw new ApiException(
                             503,
                             "network " + network.get().name()
-                                    + " has not been created on this node; run 'stackctl doctor' to find out why");
+                                    + " has not been created on this node; see the log of stackd for the cause");
                 }
                 TimeUnit.NANOSECONDS.sleep(ApiLimits.NETWORK_POLL_INTERVAL.toNanos());
             }

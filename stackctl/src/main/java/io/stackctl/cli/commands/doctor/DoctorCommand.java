@@ -251,7 +251,22 @@ public final class DoctorCommand implements Callable<Integer> {
             }
             return findings;
         } catch (ClusterException failure) {
-            return List.of(ofFailure(failure));
+            var findings = new ArrayList<>(List.of(ofFailure(failure)));
+            if (failure.reason() == ClusterException.Reason.OTHER) {
+                findings.addAll(knownProblems(client));
+            }
+            return findings;
+        }
+    }
+
+    /** A damaged service fails the listings, but the manager's own list of problems still names it. */
+    private static List<Finding> knownProblems(ClusterClient client) throws InterruptedException {
+        try {
+            return client.webhooks().problems().orElse(List.of()).stream()
+                    .map(ProblemFindings::of)
+                    .toList();
+        } catch (ClusterException alreadyReported) {
+            return List.of();
         }
     }
 
