@@ -160,6 +160,7 @@ public final class IdleRuntime implements ContainerRuntime {
                 256L << 30,
                 Immutable.emptyMap(),
                 false,
+                Optional.empty(),
                 Optional.empty());
     }
 

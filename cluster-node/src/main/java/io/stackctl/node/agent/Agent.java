@@ -218,14 +218,14 @@ public final class Agent implements AutoCloseable {
 
     /**
      * Returns whether image cleanup should free disk space. The {@code DISK_LOW} condition lags behind the actual usage
-     * and also covers the daemon's data directory, so this measures the engine's disk again.
+     * and also covers the daemon's data directory, so this measures the images' disk again.
      */
     private boolean needsSpace(ContainerRuntime runtime) {
         try {
             if (!worker.cleansImages() || !conditions().has(NodeCondition.Kind.DISK_LOW)) {
                 return false;
             }
-            var root = runtime.describe().rootDirectory();
+            var root = runtime.describe().imageDirectory();
             return root.isPresent() && DiskUsage.of(root.get()).low();
         } catch (IOException | RuntimeFailure failure) {
             LOG.debug("cannot measure the engine's disk: {}", failure.getMessage());

@@ -15,7 +15,8 @@ import java.util.SortedMap;
  * @param nanoCpus the total CPU capacity; 10^9 is one CPU
  * @param genericResources the generic resources in the engine's configuration, counted by kind
  * @param swarm whether the engine is in swarm mode
- * @param rootDirectory where the engine stores images, containers and volumes; empty if it does not report that
+ * @param rootDirectory where the engine stores containers and volumes; empty if it does not report that
+ * @param imageDirectory where it stores images, which may be the same directory
  */
 public record EngineDescription(
         Node.Engine engine,
@@ -25,7 +26,8 @@ public record EngineDescription(
         long memoryBytes,
         SortedMap<String, Long> genericResources,
         boolean swarm,
-        Optional<Path> rootDirectory) {
+        Optional<Path> rootDirectory,
+        Optional<Path> imageDirectory) {
     public EngineDescription {
         genericResources = Immutable.sorted((Map<String, Long>) genericResources);
     }

@@ -22,6 +22,9 @@ public final class EngineReader {
                 labels(info.path("Labels")),
                 plugins(info),
                 sharedVolumes);
+        var rootDirectory = Optional.of(info.path("DockerRootDir").asString(""))
+                .filter(root -> root.startsWith("/"))
+                .map(Path::of);
         return new EngineDescription(
                 engine,
                 info.path("Name").asString(""),
@@ -33,9 +36,8 @@ public final class EngineReader {
                 generic(info.path("GenericResources")),
                 List.of("active", "locked", "pending")
                         .contains(info.path("Swarm").path("LocalNodeState").asString("")),
-                Optional.of(info.path("DockerRootDir").asString(""))
-                        .filter(root -> root.startsWith("/"))
-                        .map(Path::of));
+                rootDirectory,
+                rootDirectory.map(root -> ImageDirectory.find(info, root, Path.of("/"))));
     }
 
     /**

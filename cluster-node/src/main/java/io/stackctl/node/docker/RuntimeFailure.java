@@ -15,6 +15,8 @@ public final class RuntimeFailure extends Exception {
     private static final Pattern REMOVED =
             Pattern.compile("(?i)network \\S+ not found|no such (network|image|container)|marked for removal");
 
+    private static final Pattern FILE_SUBPATH = Pattern.compile("/safe-mount\\d+: not a directory");
+
     private final Kind kind;
 
     /** The kind of failure, which determines whether a retry can help. */
@@ -67,6 +69,11 @@ public final class RuntimeFailure extends Exception {
     /** Whether a container, image or network that the call needs no longer exists. */
     public boolean objectRemoved() {
         return REMOVED.matcher(text()).find();
+    }
+
+    /** Whether the engine tried to copy the image's content into a subpath that is a file, as it does before 29.5. */
+    public boolean copiedIntoFileSubpath() {
+        return FILE_SUBPATH.matcher(text()).find();
     }
 
     public boolean unreachable() {

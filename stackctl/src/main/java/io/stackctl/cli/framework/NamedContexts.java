@@ -25,6 +25,7 @@ public final class NamedContexts {
     private static final String NAME_PATTERN = "[a-zA-Z0-9][a-zA-Z0-9_.+-]+";
     private static final String SUFFIX = ".properties";
     private static final String CURRENT_FILE = "current";
+    private static final String PENDING = "pending";
 
     private final Path directory;
 
@@ -55,6 +56,14 @@ public final class NamedContexts {
         if (name.equals(DEFAULT)) {
             return new NamedContext(DEFAULT, "The local daemon", HostAddress.DEFAULT);
         }
+        var properties = read(name);
+        var host = HostAddress.parse(properties.getProperty("host", ""))
+                .orElseThrow(() -> CommandException.error(
+                        file(name) + " has no valid host: remove the context and create it again"));
+        return new NamedContext(name, properties.getProperty("description", ""), withCertificate(name, host));
+    }
+
+    private Properties read(String name) throws CommandException {
         check(name);
         var properties = new Properties();
         try {
@@ -65,10 +74,7 @@ public final class NamedContexts {
         } catch (IOException | IllegalArgumentException damaged) {
             throw CommandException.error("cannot read " + file(name) + ": " + damaged.getMessage());
         }
-        var host = HostAddress.parse(properties.getProperty("host", ""))
-                .orElseThrow(() -> CommandException.error(
-                        file(name) + " has no valid host: remove the context and create it again"));
-        return new NamedContext(name, properties.getProperty("description", ""), withCertificate(name, host));
+        return properties;
     }
 
     private HostAddress withCertificate(String name, HostAddress host) {
@@ -122,7 +128,7 @@ public final class NamedContexts {
     /** {@code certificate} is the PEM text of a client certificate and its key, for a host that needs one. */
     public void create(NamedContext context, Optional<String> certificate) throws CommandException {
         checkAvailable(context.name());
-        put(context, certificate);
+        put(context, certificate, /* pending= */ false);
     }
 
     /**
@@ -130,10 +136,20 @@ public final class NamedContexts {
      */
     public void replace(NamedContext context, Optional<String> certificate) throws CommandException {
         find(context.name());
-        put(context, certificate);
+        put(context, certificate, /* pending= */ false);
     }
 
-    private void put(NamedContext context, Optional<String> certificate) throws CommandException {
+    /** Creates a context whose cluster does not exist yet. It is pending until it is replaced. */
+    public void createPending(NamedContext context) throws CommandException {
+        checkAvailable(context.name());
+        put(context, Optional.empty(), /* pending= */ true);
+    }
+
+    public boolean isPending(String name) throws CommandException {
+        return read(name).containsKey(PENDING);
+    }
+
+    private void put(NamedContext context, Optional<String> certificate, boolean pending) throws CommandException {
         if (certificate.isPresent()) {
             // Write the certificate first, so that the context never exists without it.
             write(certificateFile(context.name()), certificate.get());
@@ -145,6 +161,9 @@ public final class NamedContexts {
         var properties = new Properties();
         properties.setProperty("host", context.host().toString());
         properties.setProperty("description", context.description());
+        if (pending) {
+            properties.setProperty(PENDING, "true");
+        }
         var text = new StringWriter();
         try {
             properties.store(text, null);

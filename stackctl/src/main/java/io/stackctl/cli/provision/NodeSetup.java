@@ -56,6 +56,9 @@ public record NodeSetup(
         packages.check();
         var problems = new Problems();
         var hosts = logins.inspect(addresses, problems);
+        if (resumed && !contexts.isPending(name)) {
+            refuseSecondCluster(name, addresses.getFirst(), hosts);
+        }
         var firstManager = hosts.stream()
                 .limit(1)
                 .filter(host -> resumed && host.facts().isMember())
@@ -66,7 +69,7 @@ public record NodeSetup(
                 existing = cluster.nodes();
             }
         }
-        var targets = check(hosts, existing, problems);
+        var targets = check(hosts, existing, problems, "and add hosts to it with stackctl node add");
         var plan = plan(targets, Node.Role.MANAGER, existing);
         var first = hosts.getFirst().shell();
         plan.add("The context " + name + " will connect to " + first.address() + " and become the current context."
@@ -79,7 +82,7 @@ public record NodeSetup(
             return false;
         }
         if (!resumed) {
-            contexts.create(new NamedContexts.NamedContext(name, "", first.address()), Optional.empty());
+            contexts.createPending(new NamedContexts.NamedContext(name, "", first.address()));
         }
         try {
             install(targets);
@@ -90,6 +93,8 @@ public record NodeSetup(
                 if (firstManager.isEmpty()) {
                     initialize(cluster, targets.getFirst());
                 }
+                // The cluster exists, so the context is no longer pending.
+                contexts.replace(contexts.find(name), Optional.empty());
                 for (var target : targets) {
                     join(cluster, target, Node.Role.MANAGER);
                 }
@@ -109,7 +114,8 @@ public record NodeSetup(
         var _ = cluster.swarm().joinToken(role, false);
         var existing = cluster.nodes();
         var problems = new Problems();
-        var targets = check(logins.inspect(addresses, problems), existing, problems);
+        var targets =
+                check(logins.inspect(addresses, problems), existing, problems, "or run stackctl swarm leave there");
         if (!approval.approve(context, plan(targets, role, existing))) {
             return false;
         }
@@ -124,7 +130,26 @@ public record NodeSetup(
         return true;
     }
 
-    private List<Target> check(List<Host> hosts, Responses.Nodes existing, Problems problems)
+    /** Fails if the context's host is no longer a node, as after a reinstallation. Its cluster may still be running. */
+    private static void refuseSecondCluster(String name, HostAddress.Ssh address, List<Host> hosts)
+            throws CommandException {
+        for (var host : hosts) {
+            var facts = host.facts();
+            boolean isNode = facts.isMember() || facts.isLocked() || facts.hasStoppedDaemon();
+            if (!isNode && host.shell().address().equals(address)) {
+                throw CommandException.error("context \"" + name + "\" already exists, but its host " + host.name()
+                        + " is not part of a cluster. Nothing was changed.\n"
+                        + "If the cluster has another manager, run stackctl context update " + name
+                        + " --host ssh://MANAGER. Then, in that context, demote and remove the host's old node,"
+                        + " and run stackctl node add --manager " + address + "\n"
+                        + "For a new, empty cluster, choose another name, or first run stackctl context rm --force "
+                        + name);
+            }
+        }
+    }
+
+    /** {@code memberAdvice} ends the message for a host that belongs to another cluster. */
+    private List<Target> check(List<Host> hosts, Responses.Nodes existing, Problems problems, String memberAdvice)
             throws CommandException, InterruptedException {
         var hostnames = new HashSet<String>();
         existing.nodes().stream()
@@ -146,7 +171,7 @@ public record NodeSetup(
                 problems.add(
                         host,
                         "is already part of cluster " + facts.clusterId()
-                                + "; connect to that with stackctl context create, or run stackctl swarm leave there");
+                                + "; connect to that with stackctl context create, " + memberAdvice);
             }
         }
         problems.requireNone();

@@ -25,6 +25,7 @@ final class SshRemoteShell implements RemoteShell {
     private final HostAddress.Ssh address;
     private final Path directory;
     private boolean sudo;
+    private boolean loggedIn;
 
     private SshRemoteShell(String program, HostAddress.Ssh address, Path directory) {
         this.program = program;
@@ -50,10 +51,11 @@ final class SshRemoteShell implements RemoteShell {
     }
 
     private void logIn() throws CommandException, InterruptedException {
-        // Check every line for UID 0, because a shell profile may print other lines.
-        sudo = execute(List.of("id", "-u"), InputStream::nullInputStream)
+        // Check every line for UID 0, because a shell profile may print text, even without a final newline.
+        sudo = execute(List.of("sh", "-c", "echo; id -u"), InputStream::nullInputStream)
                 .lines()
                 .noneMatch("0"::equals);
+        loggedIn = true;
         if (sudo) {
             try {
                 var _ = execute(List.of("true"), InputStream::nullInputStream);
@@ -115,7 +117,10 @@ final class SshRemoteShell implements RemoteShell {
                 process.destroy();
             }
             if (process.exitValue() != 0) {
-                var errors = read("errors").replace("\r", "").strip();
+                // Cloud images explain on stdout why they refuse a login as root.
+                var errors = (read("errors") + (loggedIn ? "" : read("output")))
+                        .replace("\r", "")
+                        .strip();
                 throw error(errors.isEmpty() ? "ssh exited with code " + process.exitValue() : errors);
             }
             return read("output");

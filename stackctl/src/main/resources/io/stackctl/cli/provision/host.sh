@@ -41,7 +41,7 @@ inspect() {
   echo "glibc=$(getconf GNU_LIBC_VERSION | cut -d ' ' -f 2)"
   [ ! -d /run/systemd/system ] || echo systemd=yes
   if has apt-get; then echo packages=deb; elif has dnf; then echo packages=rpm; fi
-  echo "free=$(df -Pm /usr/lib /var/lib /var/cache | awk 'NR > 1 { print $4 }' | sort -n | head -n 1)"
+  echo "free=$(df -Pk /usr/lib /var/lib /var/cache | awk 'NR > 1 { print int($4 / 1024) }' | sort -n | head -n 1)"
   ip -4 -oneline address show up scope global | awk '$2 !~ /^(docker|br-|vx-|virbr|lxcbr|cni)/ { print "address=" $2 " " $4 }'
   ip -4 route show default | sed -n 's/.* dev \([^ ]*\).*/uplink=\1/p'
   ss -Hlntu | awk '{ sub(/.*:/, "", $5); print "listening=" $5 "/" $1 }'
@@ -88,6 +88,12 @@ probe() {
 # Package managers write to a file, so that a lost connection does not interrupt them.
 logged() { "$@" >>"$log" 2>&1 || failed "$1"; }
 failed() { tail -n 12 "$log" >&2; fail "$1 failed; the full output is in $log"; }
+
+# daemon_failed MESSAGE: shows enough of the journal for a whole attempt of a daemon that systemd keeps restarting.
+daemon_failed() {
+  printf '%s\n' "$1" "The end of journalctl --unit stackd:" >&2
+  fail "$(journalctl --unit stackd --lines 40 --output cat)"
+}
 
 # Retries for ten minutes while a lock is taken, as it is by unattended upgrades on a new server.
 when_unlocked() {
@@ -165,7 +171,7 @@ install_node() {
   else
     logged systemctl enable --now docker
     logged "$@"
-    logged timeout 120 systemctl enable --now stackd
+    output=$(timeout 120 systemctl enable --now stackd 2>&1) || daemon_failed "stackd did not start${output:+: $output}"
   fi
   rm -rf "$cache"
   [ "$(installed_version)" = "$version" ] || fail "the installed version is $(installed_version), not $version; see $log"
@@ -175,7 +181,7 @@ install_node() {
 await_daemon() {
   deadline=$(($(date +%s) + 120))
   until runs_installed_build 2>/dev/null; do
-    [ "$(date +%s)" -lt "$deadline" ] || fail "the new daemon is not running after 2 minutes: $(journalctl --unit stackd --lines 5 --output cat)"
+    [ "$(date +%s)" -lt "$deadline" ] || daemon_failed "the new daemon is not running after 2 minutes"
     sleep 1
   done
 }
@@ -183,4 +189,6 @@ await_daemon() {
 # Lets the user who logged in reach the daemon's socket without sudo, as an ssh:// context does.
 grant_access() { usermod --append --groups docker "$SUDO_USER"; }
 
+# Ends a line that a shell profile may have started.
+echo
 "$@" </dev/null

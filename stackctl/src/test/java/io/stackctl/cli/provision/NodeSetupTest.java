@@ -167,14 +167,56 @@ class NodeSetupTest {
     }
 
     @Test
-    void aHostOfAnotherClusterIsMigratedConnectedToOrLeavesAsRecommended() throws Exception {
+    void aHostOfAnotherClusterIsMigratedOrConnectedToAsRecommended() throws Exception {
         hosts.host("a").facts = "swarm=active";
         assertThat(hosts.follow("a", refusal(), "import --help")).contains("--back");
 
         hosts.host("a").facts = "state=active";
         hosts.follow("a", refusal(), "context create", "old --host ssh://a");
         assertThat(hosts.context.contexts().host("old")).hasToString("ssh://a");
-        hosts.follow("a", refusal(), "swarm leave");
+        assertThat(refusal()).contains("stackctl node add").doesNotContain("leave");
+    }
+
+    @Test
+    void aHostOfAnotherClusterIsAddedAfterItLeavesAsRecommended() throws Exception {
+        create("a");
+        hosts.host("b").facts = "state=active";
+        var refused = assertThatThrownBy(() -> addManager("b")).actual();
+        hosts.follow("b", String.valueOf(refused.getMessage()), "swarm leave");
+        assertThat(addManager("b")).isTrue();
+    }
+
+    private boolean addManager(String name) throws Exception {
+        try (var cluster = hosts.context.connect()) {
+            return setup("").add(cluster, SshSessions.parse(List.of(name)), Node.Role.MANAGER);
+        }
+    }
+
+    @Test
+    void aReinstalledFirstHostRejoinsInsteadOfStartingASecondCluster() throws Exception {
+        create("a", "b", "c");
+        hosts.nodes.remove("a");
+        hosts.changes.clear();
+
+        assertThatThrownBy(() -> create("a", "b", "c")).hasMessageNotContaining("leave");
+        var message = refusal();
+        assertThat(hosts.changes).isEmpty();
+
+        hosts.follow("b", message, "context update", "MANAGER -> b");
+        assertThat(hosts.context.host()).hasToString("ssh://b");
+        addManager(PrintedCommand.in(message, "node add --manager")[3]);
+        assertThat(hosts.changes).containsExactly("install a", "join MANAGER 10.1.0.1");
+    }
+
+    @Test
+    void theNameOfALostClusterIsFreeOnlyAfterItsContextIsRemoved() throws Exception {
+        hosts.host("a").installationFails = true;
+        assertThat(refusal()).contains("same command again");
+        hosts.host("a").installationFails = false;
+        create("a");
+        hosts.nodes.clear();
+
+        hosts.follow("a", refusal(), "context rm");
         assertThat(create("a")).isTrue();
     }
 

@@ -47,4 +47,25 @@ class SshRemoteShellTest {
         assertThatThrownBy(() -> open("echo 'sudo: a password is required' >&2; exit 1"))
                 .hasMessageContainingAll("admin@a: sudo: a password is required", "log in as root");
     }
+
+    @Test
+    void aRefusedLoginShowsBothOutputStreams() throws IOException {
+        var ssh = program("ssh", "echo 'Permanently added' >&2; echo 'Please login as the user ubuntu'; exit 142");
+        assertThatThrownBy(() -> SshRemoteShell.open(ssh.toString(), new HostAddress.Ssh("root@a", Optional.empty())))
+                .hasMessage("root@a: Permanently added\nPlease login as the user ubuntu");
+    }
+
+    @Test
+    void aProfileThatPrintsNoNewlineDoesNotHideTheFirstLine() throws Exception {
+        program("id", "echo 0");
+        program("sudo", "exit 1");
+        var ssh = program("ssh", "printf Welcome; for last; do :; done; PATH=${0%/*}:$PATH exec sh -c \"$last\"");
+        var server = SshRemoteShell.open(ssh.toString(), new HostAddress.Ssh("root@a", Optional.empty()));
+        try {
+            assertThat(server.usesSudo()).isFalse();
+            assertThat(server.run(List.of("echo", "hostname=a")).lines()).contains("hostname=a");
+        } finally {
+            server.close();
+        }
+    }
 }

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Checks the space and inodes of the daemon's data directory and of the engine's root directory. */
+/** Checks the space and inodes of the daemon's data directory and of the engine's directories. */
 public final class DiskCheck {
     private static final String REMEDY = "; delete files there, such as unused images and container logs";
 
@@ -20,7 +21,7 @@ public final class DiskCheck {
     private final ReentrantLock queryLock = new ReentrantLock();
 
     /** The last known value is kept while the engine is unresponsive, which a full disk can cause. */
-    private volatile Optional<Path> engineDirectory = Optional.empty();
+    private volatile List<Path> engineDirectories = List.of();
 
     private long nextQueryAt = System.nanoTime();
 
@@ -67,15 +68,14 @@ public final class DiskCheck {
     }
 
     /**
-     * Returns the directories to check. Omits the engine's directory if it is not visible, as for a daemon in a
+     * Returns the directories to check. Omits an engine directory that is not visible, as for a daemon in a
      * container.
      */
     private List<Path> directories() throws InterruptedException {
         queryEngine();
-        return engineDirectory
-                .filter(directory -> directory.toFile().isDirectory())
-                .map(directory -> List.of(dataDirectory, directory))
-                .orElse(List.of(dataDirectory));
+        var visible = engineDirectories.stream()
+                .filter(directory -> directory.toFile().isDirectory());
+        return Stream.concat(Stream.of(dataDirectory), visible).distinct().toList();
     }
 
     private void queryEngine() throws InterruptedException {
@@ -84,7 +84,9 @@ public final class DiskCheck {
             if (System.nanoTime() - nextQueryAt >= 0) {
                 var pause = ConditionLimits.ENGINE_DIRECTORY_INTERVAL;
                 try {
-                    engineDirectory = runtime.describe().rootDirectory();
+                    var engine = runtime.describe();
+                    engineDirectories = Stream.concat(engine.rootDirectory().stream(), engine.imageDirectory().stream())
+                            .toList();
                 } catch (RuntimeFailure _) {
                     pause = ConditionLimits.ENGINE_DIRECTORY_RETRY_DELAY;
                 }

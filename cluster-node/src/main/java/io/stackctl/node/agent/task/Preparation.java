@@ -224,6 +224,12 @@ final class Preparation {
         try {
             return context.runtime().create(ProjectVolumes.withSubpaths(context, definition));
         } catch (RuntimeFailure failure) {
+            if (failure.copiedIntoFileSubpath()) {
+                throw new RuntimeFailure(
+                        failure.kind(),
+                        failure.text()
+                                + "; to mount a volume's file over a file of the image, set nocopy: true next to subpath");
+            }
             if (!failure.objectRemoved()) {
                 throw failure;
             }

@@ -454,4 +454,14 @@ class TaskRunnerTest {
         assertThat(bench.await("t1", Phase.REJECTED).error().orElseThrow())
                 .startsWith("cannot expand template {{.Node.Colour}}");
     }
+
+    @Test
+    void aFileSubpathOverAFileOfTheImageSuggestsNocopy() {
+        var error = "open /var/lib/docker/tmp/safe-mount1054957319: not a directory";
+        bench.engine.fail(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, error));
+
+        bench.follow(nodeState(1).with(task("t1")));
+
+        assertThat(bench.await("t1", Phase.REJECTED).error().orElseThrow()).contains(error, "nocopy: true");
+    }
 }

@@ -44,6 +44,9 @@ public final class Limits {
     /** How long to wait for the daemon behind an ssh connection. The user may first have to answer ssh's prompts. */
     static final Duration SSH_TIMEOUT = Duration.ofSeconds(60);
 
+    /** How much a shell profile may print before the daemon's first frame, in bytes. */
+    static final int MAX_SSH_TEXT_BYTES = 64 << 10;
+
     /** The connect timeout for a manager's TCP port. */
     static final Duration TCP_CONNECT_TIMEOUT = Duration.ofSeconds(10);
 

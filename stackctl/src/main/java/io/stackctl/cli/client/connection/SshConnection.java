@@ -23,7 +23,7 @@ import java.util.concurrent.TimeoutException;
 /*
  * gRPC needs a socket, so this class listens on one in a directory that only the user can access. Each connection to it
  * gets its own ssh process, which runs "stackctl dial-stdio" on the remote host. The first ssh is started up front to
- * test the connection; the daemon sends first, so reading one byte is enough.
+ * test the connection; the daemon sends first, so its first frame is enough.
  */
 /** Connects to a remote daemon through the system's ssh, using its keys, configuration and known hosts. */
 public final class SshConnection implements AutoCloseable {
@@ -98,25 +98,25 @@ public final class SshConnection implements AutoCloseable {
             processes.add(process);
         }
         try {
-            return awaitFirstByte(process);
+            return awaitDaemon(process);
         } catch (ClusterException | IOException | InterruptedException failed) {
             stop(process);
             throw failed;
         }
     }
 
-    private SshProcess awaitFirstByte(Process process) throws ClusterException, IOException, InterruptedException {
-        var output = new PushbackInputStream(process.getInputStream());
-        var received = new CompletableFuture<Integer>();
-        Thread.ofVirtual().name("ssh-first-byte").start(() -> {
-            try {
-                received.complete(output.read());
-            } catch (IOException broken) {
-                received.complete(-1);
-            }
-        });
-        int firstByte = await(received, process);
-        if (firstByte < 0) {
+    private SshProcess awaitDaemon(Process process) throws ClusterException, IOException, InterruptedException {
+        var output = new PushbackInputStream(process.getInputStream(), ServerPreface.HEADER_BYTES);
+        var received = new CompletableFuture<ServerPreface>();
+        Thread.ofVirtual().name("ssh-preface").start(() -> received.complete(ServerPreface.find(output)));
+        var preface = await(received, process);
+        if (preface.outcome() == ServerPreface.Outcome.TOO_MUCH_TEXT) {
+            throw new ClusterException(
+                    Reason.UNREACHABLE,
+                    "ssh connected, but the remote host printed more than " + (Limits.MAX_SSH_TEXT_BYTES >> 10)
+                            + " KiB of text; make its shell profile print only in interactive sessions");
+        }
+        if (preface.outcome() == ServerPreface.Outcome.CLOSED) {
             process.waitFor(1, TimeUnit.SECONDS);
             if (!process.isAlive() && process.exitValue() == NOT_FOUND) {
                 throw new ClusterException(
@@ -129,13 +129,13 @@ public final class SshConnection implements AutoCloseable {
             throw new ClusterException(
                     Reason.UNREACHABLE,
                     String.join(" ", command) + " did not reach a daemon"
-                            + (process.isAlive() ? "" : ": it exited with code " + process.exitValue()));
+                            + (process.isAlive() ? "" : ": it exited with code " + process.exitValue())
+                            + (preface.skipped().isEmpty() ? "" : "; it printed: " + preface.skipped()));
         }
-        output.unread(firstByte);
         return new SshProcess(process, output);
     }
 
-    private static int await(CompletableFuture<Integer> received, Process process)
+    private static ServerPreface await(CompletableFuture<ServerPreface> received, Process process)
             throws ClusterException, InterruptedException {
         try {
             // The user may first have to answer ssh's prompts.
@@ -146,7 +146,7 @@ public final class SshConnection implements AutoCloseable {
                     Reason.UNREACHABLE,
                     "no response from the daemon over ssh within " + Limits.SSH_TIMEOUT.toSeconds() + " s");
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("unexpected failure while reading the first byte from ssh", impossible);
+            throw new IllegalStateException("unexpected failure while reading the first frame from ssh", impossible);
         }
     }
 

@@ -3,6 +3,11 @@ package io.stackctl.cli.client.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.netty.NettyServerBuilder;
+import java.io.PushbackInputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -12,9 +17,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replaces ssh with shell scripts that, like a daemon, send the first bytes. */
 class SshConnectionTest {
+    /** The header of an HTTP/2 SETTINGS frame with six bytes of payload. */
+    private static final String SETTINGS = "\0\0\6\4\0\0\0\0\0";
+
+    private static final String SEND_SETTINGS = "printf '\\0\\0\\6\\4\\0\\0\\0\\0\\0'; ";
+
     private static List<String> shell(String script) {
         return List.of("/bin/sh", "-c", script);
     }
@@ -29,17 +41,17 @@ class SshConnectionTest {
 
     @Test
     void bytesGoInBothDirectionsAndEachConnectionHasAnSshOfItsOwn() throws Exception {
-        try (var connection = SshConnection.open(shell("echo hello; read line; echo \"$line back\""))) {
-            assertThat(talk(connection, "first\n")).isEqualTo("hello\nfirst back\n");
-            assertThat(talk(connection, "second\n")).isEqualTo("hello\nsecond back\n");
+        try (var connection = SshConnection.open(shell(SEND_SETTINGS + "echo hello; read line; echo \"$line back\""))) {
+            assertThat(talk(connection, "first\n")).isEqualTo(SETTINGS + "hello\nfirst back\n");
+            assertThat(talk(connection, "second\n")).isEqualTo(SETTINGS + "hello\nsecond back\n");
         }
     }
 
     @Test
     void aConnectionThatHasEndedIsForgotten() throws Exception {
-        try (var connection = SshConnection.open(shell("echo hello; read line; echo \"$line back\""))) {
+        try (var connection = SshConnection.open(shell(SEND_SETTINGS + "echo hello; read line; echo \"$line back\""))) {
             for (int round = 0; round < 5; round++) {
-                assertThat(talk(connection, "again\n")).isEqualTo("hello\nagain back\n");
+                assertThat(talk(connection, "again\n")).isEqualTo(SETTINGS + "hello\nagain back\n");
             }
             var end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
             while (connection.running() > 0 && System.nanoTime() < end) {
@@ -76,7 +88,7 @@ class SshConnectionTest {
 
     @Test
     void nothingIsLeftWhenItIsClosed() throws Exception {
-        var connection = SshConnection.open(shell("echo hello; cat"));
+        var connection = SshConnection.open(shell(SEND_SETTINGS + "echo hello; cat"));
         var socket = connection.socket().socket();
         assertThat(socket).exists();
         connection.close();
@@ -98,5 +110,42 @@ class SshConnectionTest {
                         "root@manager1",
                         "stackctl",
                         "dial-stdio");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"echo Welcome to production", "printf '\\033[0m\\377\\0\\0'", "seq 5000"})
+    void textFromAShellProfileIsSkippedOnEveryConnection(String profile) throws Exception {
+        try (var connection = SshConnection.open(shell(profile + "; " + SEND_SETTINGS + "head -n 1"))) {
+            assertThat(talk(connection, "first\n")).isEqualTo(SETTINGS + "first\n");
+            assertThat(talk(connection, "again\n")).isEqualTo(SETTINGS + "again\n");
+        }
+    }
+
+    @Test
+    void endlessTextIsRefused() {
+        assertThatThrownBy(() -> SshConnection.open(shell("yes")).close())
+                .hasMessageContainingAll("64 KiB", "shell profile");
+    }
+
+    @Test
+    void textInPlaceOfADaemonIsShown() {
+        assertThatThrownBy(() -> SshConnection.open(shell("printf 'Please login as %s' ubuntu; exit 142"))
+                        .close())
+                .hasMessageContainingAll("did not reach a daemon", "Please login as ubuntu");
+    }
+
+    @Test
+    void nothingThatARealServerSendsIsSkipped() throws Exception {
+        var loopback = InetAddress.getLoopbackAddress();
+        var server = NettyServerBuilder.forAddress(new InetSocketAddress(loopback, 0))
+                .build()
+                .start();
+        try (var socket = new Socket(loopback, server.getPort())) {
+            socket.setSoTimeout((int) Limits.SSH_TIMEOUT.toMillis());
+            assertThat(ServerPreface.find(new PushbackInputStream(socket.getInputStream(), ServerPreface.HEADER_BYTES)))
+                    .isEqualTo(new ServerPreface(ServerPreface.Outcome.FOUND, ""));
+        } finally {
+            server.shutdownNow();
+        }
     }
 }
