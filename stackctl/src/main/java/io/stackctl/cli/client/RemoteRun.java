@@ -14,6 +14,7 @@ import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecStart;
 import io.stackctl.wire.retry.ResendQueue;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /** The main process of a one-off task. If the connection breaks, a new one continues both directions where they stopped. */
 public final class RemoteRun implements RemoteProcess, AutoCloseable {
@@ -22,11 +23,13 @@ public final class RemoteRun implements RemoteProcess, AutoCloseable {
     private final ResendQueue<ExecInput> inputs = new ResendQueue<>();
     private volatile Optional<Connection> connection = Optional.empty();
     private volatile boolean cancelled;
+    private volatile long outputsConsumed;
     private long outputsReceived;
 
-    private record Connection(RemoteCommand call, Thread sender) {
+    private record Connection(RemoteCommand call, Thread sender, Thread acknowledger, Semaphore acknowledgmentDue) {
         void close() {
             sender.interrupt();
+            acknowledger.interrupt();
             call.cancel();
         }
     }
@@ -61,13 +64,12 @@ public final class RemoteRun implements RemoteProcess, AutoCloseable {
         Optional<RetryWindow> outage = Optional.empty();
         while (true) {
             try {
-                RemoteCommand call = connect();
+                Connection current = connect();
                 if (outputsReceived % ResendQueue.ACKNOWLEDGMENT_INTERVAL == 0) {
-                    call.send(ExecInput.newBuilder()
-                            .setOutputReceived(outputsReceived)
-                            .build());
+                    outputsConsumed = outputsReceived;
+                    current.acknowledgmentDue().release();
                 }
-                ExecOutput message = call.receive();
+                ExecOutput message = current.call().receive();
                 if (!message.equals(ExecOutput.getDefaultInstance())) {
                     outputsReceived++;
                     return message;
@@ -90,18 +92,34 @@ public final class RemoteRun implements RemoteProcess, AutoCloseable {
                 || failure.reason() == ClusterException.Reason.OTHER;
     }
 
-    private RemoteCommand connect() throws ClusterException, InterruptedException {
+    private Connection connect() throws ClusterException, InterruptedException {
         if (connection.isEmpty()) {
             var resume = start.toBuilder();
             resume.getRunBuilder().setOutputReceived(outputsReceived);
             var call = new RemoteCommand(CommandsGrpc.newBlockingV2Stub(channel), resume.build());
+            var due = new Semaphore(0);
             connection = Optional.of(new Connection(
-                    call, Thread.ofPlatform().daemon().name("run-input").start(() -> sendInput(call))));
+                    call,
+                    Thread.ofPlatform().daemon().name("run-input").start(() -> sendInput(call)),
+                    Thread.ofPlatform().daemon().name("run-acknowledgments").start(() -> acknowledgeOutput(call, due)),
+                    due));
         }
         if (cancelled) {
             throw new ClusterException(ClusterException.Reason.OTHER, "cancelled by the client");
         }
-        return connection.orElseThrow().call();
+        return connection.orElseThrow();
+    }
+
+    /** The reading thread must not send: gRPC blocks sending on a lost connection until the buffered output is read. */
+    private void acknowledgeOutput(RemoteCommand call, Semaphore due) {
+        try {
+            do {
+                due.acquire();
+            } while (call.send(
+                    ExecInput.newBuilder().setOutputReceived(outputsConsumed).build()));
+        } catch (ClusterException | InterruptedException _) {
+            // The thread that reads the output reconnects.
+        }
     }
 
     private void sendInput(RemoteCommand call) {
