@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the remedies for uncovered data, and the manual's repair of a damaged repository. */
 @Tag("cluster")
+@Tag("e2e")
 class ClusterBackupCoverageTest {
     private static final String PASSPHRASE = "correct horse battery staple";
 

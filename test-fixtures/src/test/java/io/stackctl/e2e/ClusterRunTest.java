@@ -211,6 +211,7 @@ class ClusterRunTest {
     }
 
     @Test
+    @Tag("e2e")
     void tcpCarriesTheStreamOfADeployRoleAndTheAccessIsRecorded() throws IOException {
         good("swarm", "client", "create", "ci", "--role", "deploy", "--stack", "demo", "-o", project + "/ci.pem");
         shell("""
@@ -319,6 +320,7 @@ class ClusterRunTest {
     }
 
     @Test
+    @Tag("e2e")
     void streamsResumeExactlyAfterTheManagerIsKilled() throws IOException {
         var script = HostScript.start(manager, project, """
                 stackctl run box cat < random | {
