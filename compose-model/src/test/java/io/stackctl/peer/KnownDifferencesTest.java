@@ -85,14 +85,15 @@ class KnownDifferencesTest {
 
     @Test
     void theOtherTestsAreThere() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of(".."))) {
-            Set<String> names = new TreeSet<>();
-            files.filter(file -> file.toString().contains("src/test/java"))
-                    .forEach(file -> names.add(file.getFileName().toString()));
-
-            assertThat(TESTED_ELSEWHERE.values())
-                    .allSatisfy(name -> assertThat(names).contains(name + ".java"));
+        Set<String> names = new TreeSet<>();
+        for (String module : List.of("compose-model", "reconciler", "cluster-node", "stackctl", "test-fixtures")) {
+            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/test/java"))) {
+                files.forEach(file -> names.add(file.getFileName().toString()));
+            }
         }
+
+        assertThat(TESTED_ELSEWHERE.values())
+                .allSatisfy(name -> assertThat(names).contains(name + ".java"));
     }
 
     private static Set<Code> codes(Difference one, Reading reading) {

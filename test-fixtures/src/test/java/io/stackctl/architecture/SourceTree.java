@@ -2,7 +2,9 @@ package io.stackctl.architecture;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,14 +15,23 @@ final class SourceTree {
     private SourceTree() {}
 
     static List<Path> files(String extension) throws IOException {
-        try (Stream<Path> all = Files.walk(ROOT)) {
-            return all.filter(Files::isRegularFile)
-                    .filter(file -> file.toString().endsWith("." + extension))
-                    .filter(file -> Stream.of("target", ".git", "node_modules")
-                            .noneMatch(directory ->
-                                    ROOT.relativize(file).toString().contains(directory + "/")))
-                    .sorted()
-                    .toList();
+        var found = new ArrayList<Path>();
+        collect(ROOT, "." + extension, found);
+        found.sort(null);
+        return found;
+    }
+
+    /** Does not enter build output, where a run as root leaves directories that others cannot read. */
+    private static void collect(Path directory, String suffix, List<Path> found) throws IOException {
+        try (var children = Files.newDirectoryStream(directory)) {
+            for (Path child : children) {
+                if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)
+                        && Stream.of("target", ".git", "node_modules").noneMatch(child::endsWith)) {
+                    collect(child, suffix, found);
+                } else if (Files.isRegularFile(child) && child.toString().endsWith(suffix)) {
+                    found.add(child);
+                }
+            }
         }
     }
 

@@ -30,7 +30,10 @@ record HostScript(HostProcess process, Path directory) {
                 """.formatted(
                         directory, Member.STACKCTL.getParent(), member.socket(), state, lines));
         Path log = Files.createFile(state.resolve("log"));
-        return new HostScript(member.host().start(List.of("bash", script.toString()), Map.of(), log), state);
+        // A build that runs in the background passes on an ignored SIGINT, which no child could then handle.
+        return new HostScript(
+                member.host().start(List.of("env", "--default-signal", "bash", script.toString()), Map.of(), log),
+                state);
     }
 
     void awaitOutput(String text) {
