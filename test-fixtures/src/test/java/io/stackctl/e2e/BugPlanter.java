@@ -85,7 +85,10 @@ public final class BugPlanter implements ClassFileTransformer {
         }
         Files.writeString(armedFile, "");
         // Classes from the AOT cache would bypass the agent.
-        return Map.of("STACKD_JAVA_OPTIONS", "-XX:AOTMode=off -javaagent:" + jar + "=" + armedFile);
+        return Map.of(
+                "STACKD_JAVA_OPTIONS",
+                System.getenv().getOrDefault("STACKD_JAVA_OPTIONS", "") + " -XX:AOTMode=off -javaagent:" + jar + "="
+                        + armedFile);
     }
 
     /** Replaces what is armed. */
