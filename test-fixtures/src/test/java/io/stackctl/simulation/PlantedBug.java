@@ -38,6 +38,9 @@ import java.util.TreeMap;
  */
 /** Known bugs that the simulation must detect. */
 enum PlantedBug {
+    /** The control, which shows that planting alone violates nothing. */
+    NONE,
+
     /** A failed slot counts toward the rollout's parallelism forever, blocking the other slots. */
     FAILED_SLOT_KEEPS_ITS_PLACE {
         @Override
@@ -387,6 +390,9 @@ enum PlantedBug {
     private Change setRight(ClusterState state, Change change) {
         if (change instanceof Change.PutService(var service)) {
             var real = state.services().get(service.id());
+            if (real.map(this::seen).equals(real)) {
+                return change;
+            }
             boolean deceived = real.map(this::seen).map(Service::progress).equals(Optional.of(service.progress()));
             return new Change.PutService(real.map(was -> AlteredRecords.right(service, was, deceived))
                     .orElse(service));
@@ -397,8 +403,14 @@ enum PlantedBug {
         var real = state.tasks().get(task.key());
         if (real.isPresent()) {
             var was = real.get();
+            var shown = seen(state, was);
+            if (shown.equals(was)) {
+                return change;
+            }
+            // Undo only what the bug altered, and keep what the reconciler changed.
+            var notBefore = task.notBefore().equals(shown.notBefore()) ? was.notBefore() : task.notBefore();
             return new Change.PutTask(
-                    AlteredRecords.with(task, was.version(), was.creationOrder(), was.notBefore(), was.attempts()));
+                    AlteredRecords.with(task, was.version(), was.creationOrder(), notBefore, was.attempts()));
         }
         if (task.version().equals(WRONG)) {
             var version = state.services().get(task.service()).orElseThrow().version();

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,8 +18,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlantedBugTest {
     private static final int SEEDS = 2_000;
 
+    @Test
+    void nothingIsFoundWithoutABug() {
+        assertThat(LongStream.range(0, 100).filter(seed -> fails(seed, PlantedBug.NONE)))
+                .isEmpty();
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void isFound(PlantedBug bug) {
         var found = firstFailing(bug);
         System.out.println(bug + " is found by seed " + found);
