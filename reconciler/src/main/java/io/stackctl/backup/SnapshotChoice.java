@@ -5,6 +5,7 @@ import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.volume.VolumeUsers;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.SortedMap;
@@ -70,6 +71,28 @@ public final class SnapshotChoice {
             throws RestoreRefusal {
         requireOneClusterId(ClusterState.EMPTY, candidates);
         return newestOfSurvivingLine(ClusterState.EMPTY, candidates, all);
+    }
+
+    /**
+     * Refuses a restored copy that has not outlived its predecessor for long. A repository looks the same after a
+     * recovery as after a drill during which production failed.
+     *
+     * @param chosen the result of {@link #forRecovery} for the other arguments
+     */
+    public static void requireEstablishedLine(
+            BackupSnapshot chosen, List<BackupSnapshot> candidates, List<BackupSnapshot> all) throws RestoreRefusal {
+        Instant established = chosen.line().plus(DRILL_MARGIN);
+        boolean hasPredecessor =
+                candidates.stream().anyMatch(other -> other.line().isBefore(chosen.line()));
+        boolean isEstablished = all.stream()
+                .anyMatch(other ->
+                        other.origin().equals(chosen.origin()) && other.time().isAfter(established));
+        if (hasPredecessor && !isEstablished) {
+            throw refusal(
+                    "the newest backups are from a restored copy of the cluster that ran for less than a day, which may have been a drill",
+                    ClusterState.EMPTY,
+                    candidates);
+        }
     }
 
     private static void requireOneClusterId(ClusterState state, List<BackupSnapshot> candidates) throws RestoreRefusal {

@@ -60,6 +60,20 @@ class SnapshotChoiceTest {
     }
 
     @Test
+    void aRecoveryTakesAShortLivedSuccessorOnlyIfItIsSelected() throws RestoreRefusal {
+        var copy = restored(PRODUCTION, 2);
+        var original = backup(PRODUCTION, 1);
+        var successor = backup(copy, 3);
+        var both = List.of(original, successor);
+        assertThatThrownBy(() -> SnapshotChoice.requireEstablishedLine(successor, both, both))
+                .hasMessageContainingAll("drill", original.origin(), successor.origin());
+
+        SnapshotChoice.requireEstablishedLine(original, List.of(original), both);
+        SnapshotChoice.requireEstablishedLine(successor, List.of(successor), both);
+        SnapshotChoice.requireEstablishedLine(successor, both, List.of(original, successor, backup(copy, 27)));
+    }
+
+    @Test
     void aRecoveryWarnsThatASuccessorMayBeADrill() {
         var original = backup(PRODUCTION, 1);
         var successor = backup(restored(PRODUCTION, 2), 3);

@@ -141,6 +141,25 @@ class ClusterRestoreTest {
                 var origin = newest.substring(newest.lastIndexOf(' ') + 1);
                 assertThat(production.good("backup", "restore", "--dry-run", "--cluster", origin, "shop"))
                         .contains("by cluster " + origin);
+
+                production.replace();
+                var recover = new String[] {
+                    "cluster",
+                    "restore",
+                    "-d",
+                    "--repository=" + repository(),
+                    passphrase(),
+                    "--advertise-addr=" + production.address(),
+                    "--nodes=1"
+                };
+                var refused = production.run(recover);
+                var original = origin.replaceFirst("/.*", "/original");
+                assertThat(refused.code()).as(refused.all()).isOne();
+                assertThat(refused.err()).contains("select one with --cluster", origin, original);
+                assertThat(succeeded(production.run(withLast(recover, "--cluster=" + original)))
+                                .err())
+                        .contains("Restoring other_data from backup")
+                        .doesNotContain("Restoring shop_data");
             } finally {
                 cluster.keepLogs("restore-lines");
             }

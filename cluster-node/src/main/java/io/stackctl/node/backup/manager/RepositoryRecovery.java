@@ -118,6 +118,9 @@ public final class RepositoryRecovery implements AutoCloseable {
         }
         try {
             var chosen = SnapshotChoice.forRecovery(states, all);
+            if (!options.getReadOnly()) {
+                SnapshotChoice.requireEstablishedLine(chosen, states, all);
+            }
             var others = states.stream()
                     .filter(other -> !other.origin().equals(chosen.origin()))
                     .toList();
