@@ -16,6 +16,7 @@ import io.stackctl.cluster.OwningStack;
 import io.stackctl.node.backup.manager.Reservations.LockSet;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.node.volume.manager.ClientProgress;
 import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.wire.proto.BackupSelector;
 import io.stackctl.wire.proto.CreateBackupRequest;
@@ -26,6 +27,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 
 /** The commands that take, check and delete backups, for one caller. */
@@ -72,14 +75,41 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
             throw Replies.notFound("found no volume or dump to back up" + (target.isEmpty() ? "" : " for " + target)
                     + "; name a stack, a service, or a local volume that a service mounts");
         }
-        candidates.stream()
+        var stateJobs = candidates.stream()
                 .filter(job -> request.getClusterState()
                         && job.source().kind() == Kind.CLUSTER
                         && access().canSee(job.source()))
-                .forEach(jobs::add);
+                .toList();
         var id = BackupRunner.newId();
-        run(jobs, id, upcoming);
+        var failures = runTogether(jobs, stateJobs, id, upcoming);
+        if (!failures.isEmpty() && failures.size() < jobs.size() + stateJobs.size()) {
+            failures.add("the rest was saved as backup " + id);
+        }
+        requireNone(failures);
         operation.reportCommitted(id);
+    }
+
+    /** Saves the state beside the data, because deriving its keys takes longer than a backup of unchanged files. */
+    private List<String> runTogether(
+            List<BackupJob> dataJobs, List<BackupJob> stateJobs, String id, UpcomingRelease upcoming)
+            throws StatusException, InterruptedException {
+        ClientProgress progress = operation.client().orElseThrow().inBackground();
+        var background = new BackupCalls(operation.withClient(progress), caller, reservations, runner);
+        var state = new FutureTask<>(() -> background.run(stateJobs, id, upcoming));
+        Thread.ofVirtual().name("state-backup").start(state);
+        try {
+            var failures = run(dataJobs, id, upcoming);
+            progress.toForeground();
+            failures.addAll(state.get());
+            return failures;
+        } catch (ExecutionException failure) {
+            if (failure.getCause() instanceof StatusException ended) {
+                throw ended;
+            }
+            throw new IllegalStateException(failure.getCause());
+        } finally {
+            state.cancel(true);
+        }
     }
 
     /** Otherwise {@code deploy --backup} would find nothing to back up for such a service, and continue. */
@@ -138,15 +168,15 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
             throw Refusals.refused(
                     "the cluster deletes nothing from an append-only or read-only repository; run `restic forget` with other credentials");
         }
-        run(jobs, "", UpcomingRelease.NONE);
+        requireNone(run(jobs, "", UpcomingRelease.NONE));
         if (damaged.isPresent()) {
             throw Refusals.refused(RepositoryDamage.message(damaged.get()));
         }
         operation.reportCommitted("Deleted the expired backups");
     }
 
-    /** One failure does not keep the other jobs from running. */
-    private void run(List<BackupJob> jobs, String id, UpcomingRelease upcoming)
+    /** Returns the failures. One failure does not keep the other jobs from running. */
+    private List<String> run(List<BackupJob> jobs, String id, UpcomingRelease upcoming)
             throws StatusException, InterruptedException {
         var failures = new ArrayList<String>();
         for (var planned : jobs) {
@@ -167,10 +197,11 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 failures.add(Operation.reason(failure));
             }
         }
+        return failures;
+    }
+
+    private static void requireNone(List<String> failures) throws StatusException {
         if (!failures.isEmpty()) {
-            if (!id.isEmpty() && failures.size() < jobs.size()) {
-                failures.add("the rest was saved as backup " + id);
-            }
             throw Refusals.refused(String.join("\n", failures));
         }
     }
@@ -189,9 +220,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                     failures.add(Operation.reason(failure));
                 }
             }
-            if (!failures.isEmpty()) {
-                throw Refusals.refused(String.join("\n", failures));
-            }
+            requireNone(failures);
             return;
         }
         var newest = new TreeMap<String, BackupSnapshot>();

@@ -44,6 +44,10 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
         return new Operation(publisher, loop, term, Optional.empty());
     }
 
+    Operation withClient(ClientProgress progress) {
+        return new Operation(publisher, loop, term, Optional.of(progress));
+    }
+
     ClusterState state() {
         return publisher.state();
     }

@@ -7,11 +7,15 @@ import io.stackctl.wire.proto.RestorePlanMessage;
 import io.stackctl.wire.proto.VolumeBytesCopied;
 import io.stackctl.wire.proto.VolumeProgress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Reports a transfer's progress to its client. {@link #check} aborts the transfer when the client has disconnected. */
 public final class ClientProgress implements AbortCheck {
     private final Outbox<VolumeProgress> client;
     private long lastReportNanos = System.nanoTime();
+    private final List<String> deferredSteps = new ArrayList<>();
+    private volatile boolean background;
 
     public ClientProgress(Outbox<VolumeProgress> client) {
         this.client = client;
@@ -30,7 +34,25 @@ public final class ClientProgress implements AbortCheck {
                 .asException();
     }
 
-    public void reportStep(String text) throws StatusException, InterruptedException {
+    /** Progress of concurrent work, which holds back its steps and byte counts until {@link #toForeground}. */
+    public ClientProgress inBackground() {
+        var progress = new ClientProgress(client);
+        progress.background = true;
+        return progress;
+    }
+
+    public synchronized void toForeground() throws StatusException, InterruptedException {
+        background = false;
+        while (!deferredSteps.isEmpty()) {
+            reportStep(deferredSteps.removeFirst());
+        }
+    }
+
+    public synchronized void reportStep(String text) throws StatusException, InterruptedException {
+        if (background) {
+            deferredSteps.add(text);
+            return;
+        }
         send(VolumeProgress.newBuilder().setStep(text));
     }
 
@@ -50,7 +72,7 @@ public final class ClientProgress implements AbortCheck {
      * Reports the number of bytes copied, without blocking: a client that does not read must not slow the copy down.
      */
     public void reportCopied(long bytes, long expected) throws InterruptedException {
-        if (System.nanoTime() - lastReportNanos >= VolumeLimits.PROGRESS_INTERVAL.toNanos()) {
+        if (!background && System.nanoTime() - lastReportNanos >= VolumeLimits.PROGRESS_INTERVAL.toNanos()) {
             lastReportNanos = System.nanoTime();
             var copied = VolumeBytesCopied.newBuilder().setBytes(bytes).setExpected(expected);
             var _ = client.send(VolumeProgress.newBuilder().setCopied(copied).build(), Duration.ZERO);
