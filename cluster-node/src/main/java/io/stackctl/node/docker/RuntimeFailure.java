@@ -18,6 +18,7 @@ public final class RuntimeFailure extends Exception {
     private static final Pattern FILE_SUBPATH = Pattern.compile("/safe-mount\\d+: not a directory");
 
     private final Kind kind;
+    private final int status;
 
     /** The kind of failure, which determines whether a retry can help. */
     public enum Kind {
@@ -38,13 +39,20 @@ public final class RuntimeFailure extends Exception {
     }
 
     public RuntimeFailure(Kind kind, String message) {
+        this(kind, message, 0);
+    }
+
+    /** {@code status} is the HTTP status of the engine's error response, or 0 if there was none. */
+    public RuntimeFailure(Kind kind, String message, int status) {
         super(message);
         this.kind = kind;
+        this.status = status;
     }
 
     private RuntimeFailure(Kind kind, String message, Throwable cause) {
         super(message, cause);
         this.kind = kind;
+        this.status = 0;
     }
 
     /** Creates the failure for an engine that is unreachable at this address. */
@@ -74,6 +82,14 @@ public final class RuntimeFailure extends Exception {
     /** Whether the engine tried to copy the image's content into a subpath that is a file, as it does before 29.5. */
     public boolean copiedIntoFileSubpath() {
         return FILE_SUBPATH.matcher(text()).find();
+    }
+
+    public boolean hasAccessDeniedStatus() {
+        return status == 401 || status == 403;
+    }
+
+    public boolean hasRateLimitStatus() {
+        return status == 429;
     }
 
     public boolean unreachable() {

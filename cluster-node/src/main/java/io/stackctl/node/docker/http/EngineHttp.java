@@ -154,7 +154,7 @@ public final class EngineHttp implements AutoCloseable {
             return response;
         }
         try (response) {
-            throw new RuntimeFailure(kind(status), message(response, status));
+            throw new RuntimeFailure(kind(status), message(response, status), status);
         }
     }
 

@@ -36,7 +36,9 @@ final class RateLimits {
 
     /** Starts a pause if the failure is a rate limit, and returns whether it is. */
     synchronized boolean recordFailure(String image, Optional<RegistryLogin> credentials, RuntimeFailure failure) {
-        if (failure.unreachable() || !MESSAGE.matcher(failure.text()).find()) {
+        boolean isLimited =
+                failure.hasRateLimitStatus() || MESSAGE.matcher(failure.text()).find();
+        if (failure.unreachable() || !isLimited) {
             return false;
         }
         var account = new Account(ImageRegistry.of(image), credentials);

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** Recognizes registry authentication errors and suggests a remedy. */
 public final class RegistryAccess {
     /**
-     * Errors are recognized by these phrases, because the engine forwards the messages of registries and of its own
+     * Errors are also recognized by these phrases, because the engine forwards the messages of registries and of its own
      * libraries with arbitrary status codes.
      */
     private static final List<String> AUTHENTICATION_PHRASES = List.of(
@@ -41,9 +41,12 @@ public final class RegistryAccess {
     /** Reclassifies an authentication error as {@link Kind#LOGIN}. */
     public static RuntimeFailure classify(RuntimeFailure failure) {
         var text = failure.text().toLowerCase(Locale.ROOT);
-        boolean isAuthError = AUTHENTICATION_PHRASES.stream().anyMatch(text::contains)
+        boolean isAuthError = failure.hasAccessDeniedStatus()
+                || AUTHENTICATION_PHRASES.stream().anyMatch(text::contains)
                 || DENIED.matcher(text).find();
-        return isAuthError && !failure.unreachable() ? new RuntimeFailure(Kind.LOGIN, failure.text()) : failure;
+        return isAuthError && !failure.unreachable() && !failure.hasRateLimitStatus()
+                ? new RuntimeFailure(Kind.LOGIN, failure.text())
+                : failure;
     }
 
     /**

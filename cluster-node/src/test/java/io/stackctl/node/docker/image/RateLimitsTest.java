@@ -9,6 +9,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RateLimitsTest {
     @ParameterizedTest
+    @CsvSource({"401, LOGIN, false", "403, LOGIN, false", "429, REFUSED, true", "400, REFUSED, false"})
+    void theStatusDecidesIfTheRegistrysTextIsUnknown(int status, RuntimeFailure.Kind kind, boolean limited) {
+        var failure = RegistryAccess.classify(
+                new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "error from registry: no", status));
+        assertThat(failure.kind()).isEqualTo(kind);
+        assertThat(new RateLimits(PullLimits.DEFAULT).recordFailure("app:1", Optional.empty(), failure))
+                .isEqualTo(limited);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "toomanyrequests: slow down, true",
         "error from registry: You have reached your unauthenticated pull rate limit., true",
