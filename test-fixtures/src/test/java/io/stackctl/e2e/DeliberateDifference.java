@@ -3,7 +3,7 @@ package io.stackctl.e2e;
 import java.util.List;
 
 /**
- * A difference from Compose that {@code docs/projects.md} lists under the same topic.
+ * A difference from Compose that {@code docs/project-reference.md} lists under the same topic.
  *
  * @param patterns regular expressions for the lines that {@link ComposeParityTest} would otherwise report
  */

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DeliberateDifferenceTest {
     @Test
     void theManualListsEveryDifferenceThatTheComparisonAccepts() throws IOException {
-        var manual = Files.readString(Path.of("..", "docs", "projects.md"));
+        var manual = Files.readString(Path.of("..", "docs", "project-reference.md"));
 
         assertThat(DeliberateDifference.ALL)
                 .allSatisfy(difference -> assertThat(manual).contains("\n| " + difference.topic() + " |"));
