@@ -248,6 +248,7 @@ final class CallRules {
                 admin(VolumesGrpc.getExportVolumeMethod()),
                 admin(VolumesGrpc.getImportVolumeMethod()),
                 admin(VolumesGrpc.getMoveVolumeMethod()),
+                admin(VolumesGrpc.getPromoteVolumeMethod()),
                 admin(DaemonGrpc.getInitClusterMethod()),
                 admin(DaemonGrpc.getJoinClusterMethod()),
                 admin(DaemonGrpc.getLeaveClusterMethod()),

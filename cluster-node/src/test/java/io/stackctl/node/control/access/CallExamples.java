@@ -227,6 +227,7 @@ final class CallExamples {
                 empty(VolumesGrpc.getExportVolumeMethod(), ADMIN),
                 empty(VolumesGrpc.getImportVolumeMethod(), ADMIN),
                 empty(VolumesGrpc.getMoveVolumeMethod(), ADMIN),
+                empty(VolumesGrpc.getPromoteVolumeMethod(), ADMIN),
                 empty(DaemonGrpc.getInitClusterMethod(), ADMIN),
                 empty(DaemonGrpc.getJoinClusterMethod(), ADMIN),
                 empty(DaemonGrpc.getLeaveClusterMethod(), ADMIN),
