@@ -126,7 +126,10 @@ public final class RestoreOperations {
             // A global service's copy needs no recorded location.
             return volume;
         }
-        var after = volume.with(planned.node(), LocalVolume.Copy.CURRENT);
+        var after = volume.with(planned.node(), LocalVolume.Copy.CURRENT)
+                .withStandby(volume.standby()
+                        .map(standby ->
+                                standby.afterReplacementOn(planned.node().value())));
         for (var claim : volume.isOn(from)
                 ? volume.claimsOn(from)
                 : replica.filter(claim -> !volume.claims().contains(claim)).stream()

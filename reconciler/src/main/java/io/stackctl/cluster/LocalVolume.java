@@ -1,5 +1,6 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.spec.Immutable;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,14 +22,17 @@ import java.util.TreeSet;
  * @param owner the stack that last declared the volume as its own, or the empty string if it was last declared
  *     external; absent if no declaration is recorded
  * @param restores the unfinished restores from a backup, at most one per copy
+ * @param standby internal; present if the volume has or needs a standby
  */
+@SuppressWarnings("exports")
 public record LocalVolume(
         String name,
         SortedMap<NodeId, Copy> copies,
         Table<Claim, NodeId> claims,
         Optional<Transfer> transfer,
         Optional<String> owner,
-        List<Restore> restores) {
+        List<Restore> restores,
+        Optional<StandbyState> standby) {
     /** The state of the volume on one node. */
     public enum Copy {
         /** Holds the data in use. Tasks are scheduled on its node. */
@@ -109,6 +113,17 @@ public record LocalVolume(
         copies = Immutable.sorted((Map<NodeId, Copy>) copies);
     }
 
+    /** Creates a record without a standby. */
+    public LocalVolume(
+            String name,
+            SortedMap<NodeId, Copy> copies,
+            Table<Claim, NodeId> claims,
+            Optional<Transfer> transfer,
+            Optional<String> owner,
+            List<Restore> restores) {
+        this(name, copies, claims, transfer, owner, restores, Optional.empty());
+    }
+
     /** Creates a record without an owner or restores. */
     public LocalVolume(
             String name, SortedMap<NodeId, Copy> copies, Table<Claim, NodeId> claims, Optional<Transfer> transfer) {
@@ -144,23 +159,27 @@ public record LocalVolume(
         }
         var changed = new TreeMap<>(copies);
         changed.put(node, copy);
-        return new LocalVolume(name, changed, claims, transfer, owner, restores);
+        return new LocalVolume(name, changed, claims, transfer, owner, restores, standby);
     }
 
     public LocalVolume with(Claim claim, NodeId node) {
-        return new LocalVolume(name, copies, claims.with(claim, node), transfer, owner, restores);
+        return new LocalVolume(name, copies, claims.with(claim, node), transfer, owner, restores, standby);
     }
 
     public LocalVolume with(Optional<Transfer> other) {
-        return new LocalVolume(name, copies, claims, other, owner, restores);
+        return new LocalVolume(name, copies, claims, other, owner, restores, standby);
     }
 
     public LocalVolume ownedBy(String stack) {
-        return new LocalVolume(name, copies, claims, transfer, Optional.of(stack), restores);
+        return new LocalVolume(name, copies, claims, transfer, Optional.of(stack), restores, standby);
     }
 
     public LocalVolume withRestores(List<Restore> others) {
-        return new LocalVolume(name, copies, claims, transfer, owner, others);
+        return new LocalVolume(name, copies, claims, transfer, owner, others, standby);
+    }
+
+    public LocalVolume withStandby(Optional<StandbyState> other) {
+        return new LocalVolume(name, copies, claims, transfer, owner, restores, other);
     }
 
     /** Whether the restore keeps tasks from mounting the volume on the node. */
@@ -176,7 +195,7 @@ public record LocalVolume(
     }
 
     public LocalVolume without(Claim claim) {
-        return new LocalVolume(name, copies, claims.without(claim), transfer, owner, restores);
+        return new LocalVolume(name, copies, claims.without(claim), transfer, owner, restores, standby);
     }
 
     /**
@@ -189,7 +208,7 @@ public record LocalVolume(
         for (var claim : claimsOn(node)) {
             kept = kept.without(claim);
         }
-        return new LocalVolume(name, remaining, kept, transfer, owner, restores);
+        return new LocalVolume(name, remaining, kept, transfer, owner, restores, standby);
     }
 
     /**

@@ -17,6 +17,7 @@ import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.Colocation;
+import io.stackctl.volume.VolumeMount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -118,9 +119,18 @@ final class Evacuator implements Stage {
      * is left alone: it may still finish, and report its result when the node returns.
      */
     private static void stopIfEvicted(TickDraft draft, Service service, Predicate<Node> allowed, Task task) {
-        if (!draft.isLost(task.node()) && mustMove(draft, service, allowed, task)) {
+        if (!draft.isLost(task.node()) && mustMove(draft, service, allowed, task) && !awaitsSwitchover(draft, task)) {
             draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
         }
+    }
+
+    /** The move from a drained node to the standby replaces the task, whatever its restart policy. */
+    private static boolean awaitsSwitchover(TickDraft draft, Task task) {
+        Optional<Node> node = task.node().flatMap(draft.state().nodes()::get);
+        return node.isPresent()
+                && node.get().availability() == Node.Availability.DRAIN
+                && !VolumeMount.isOneOff(draft.spec(task))
+                && StandbyRecords.mountsStandbyVolume(draft, draft.spec(task), task.slot());
     }
 
     /**

@@ -56,7 +56,7 @@ final class Leases {
     }
 
     /** Empty if the lease does not expire, because its node keeps renewing it or cannot enforce it. */
-    private static Optional<Instant> expiry(TickDraft draft, Task holder) {
+    static Optional<Instant> expiry(TickDraft draft, Task holder) {
         if (!draft.isLost(holder.node()) || isUnstoppable(draft, holder)) {
             return Optional.empty();
         }

@@ -1,6 +1,7 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
@@ -213,12 +214,30 @@ public final class Memo {
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see staysIdle.
     private static boolean sameClusterInputs(ClusterState before, ClusterState after) {
-        return before.settings().equalsExceptLastSubnet(after.settings()) && before.volumes() == after.volumes();
+        return before.settings().equalsExceptLastSubnet(after.settings())
+                && (before.volumes() == after.volumes() || onlyStandbysAdvanced(before.volumes(), after.volumes()));
+    }
+
+    /** Every copy to a standby changes the volume's record, which must not make the next tick examine every service. */
+    private static boolean onlyStandbysAdvanced(Table<String, LocalVolume> before, Table<String, LocalVolume> after) {
+        var others = new ArrayList<String>();
+        before.forEachChange(
+                after,
+                (name, volume) -> {
+                    LocalVolume old = before.get(name).orElseGet(() -> LocalVolume.named(name));
+                    if (old.standby().isEmpty()
+                            || volume.standby().isEmpty()
+                            || !old.withStandby(volume.standby()).equals(volume)) {
+                        others.add(name);
+                    }
+                },
+                others::add);
+        return others.isEmpty();
     }
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see staysIdle.
     private static boolean sameObjects(ClusterState before, ClusterState after) {
-        return sameClusterInputs(before, after)
+        return before.volumes() == after.volumes()
                 && before.nodes() == after.nodes()
                 && before.settings() == after.settings()
                 && before.stacks() == after.stacks()

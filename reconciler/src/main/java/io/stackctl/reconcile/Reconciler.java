@@ -15,6 +15,8 @@ public final class Reconciler {
             new VolumeOwners(),
             new AnonymousVolumeRecorder(),
             new VolumeLocator(),
+            new StandbyRecords(),
+            new StandbyPromotions(),
             new VolumeTransfers(),
             new WriterHandover(),
             new Evacuator(),

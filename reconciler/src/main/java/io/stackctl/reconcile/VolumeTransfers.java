@@ -1,8 +1,13 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.standby.Promotion;
 import io.stackctl.volume.VolumeMount;
 import java.util.Optional;
 
@@ -20,16 +25,53 @@ final class VolumeTransfers implements Stage {
         }
         for (var service : draft.services()) {
             if (!service.removing() && !draft.state().volumes().isEmpty()) {
+                endUnrepeatableRuns(draft, service);
                 // The replacement waits without a node until the transfer has ended, and is then placed with the data.
                 draft.slotIndex(service)
                         .places()
-                        .forEach(place ->
-                                Replacement.suspend(draft, service, place, task -> usesVolumeInTransfer(draft, task)));
+                        .forEach(place -> Replacement.suspend(
+                                draft,
+                                service,
+                                place,
+                                task -> usesVolumeInTransfer(draft, task) && !isUnrepeatableRun(draft, task)));
             }
         }
     }
 
+    /** A promotion cannot wait for a job as a move does, and must not run it a second time. */
+    private static void endUnrepeatableRuns(TickDraft draft, Service service) {
+        if (!VolumeMount.isOneOff(draft.spec(service))) {
+            return;
+        }
+        for (Task task : draft.state().tasks().of(service.id())) {
+            if (!task.alive()
+                    || !task.occupiesSlot()
+                    || !usesVolumeInTransfer(draft, task)
+                    || !isUnrepeatableRun(draft, task)) {
+                continue;
+            }
+            if (!draft.isLost(task.node())) {
+                draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
+            } else if (!Leases.holdsLeaseOnLostNode(draft, task)) {
+                draft.put(task.reporting(
+                        task.status().moved(Phase.ORPHANED, draft.now(), "its volume failed over to another node")));
+            }
+        }
+    }
+
+    private static boolean isUnrepeatableRun(TickDraft draft, Task task) {
+        ServiceSpec spec = draft.spec(task);
+        return VolumeMount.isOneOff(spec)
+                && !Retry.canReschedule(spec.restart(), task)
+                && VolumeMount.of(spec, task.slot()).stream()
+                        .flatMap(mount -> draft.state().volumes().get(mount.name()).stream())
+                        .anyMatch(Promotion::isInProgress);
+    }
+
     private static void expire(TickDraft draft, LocalVolume volume) {
+        if (Promotion.isInProgress(volume)) {
+            return;
+        }
         volume.transfer().ifPresent(transfer -> {
             if (draft.now().isBefore(transfer.until())) {
                 draft.wakeAt(transfer.until());

@@ -255,7 +255,7 @@ public final class VolumeAffinity {
                         .filter(other -> isThisService(other.service()))
                         .findFirst()
                 : Optional.of(claim).filter(_ -> !VolumeMount.isOneOff(spec));
-        return ownClaim.flatMap(volume.claims()::get).filter(node -> !VolumeRecords.failsOver(state, node));
+        return ownClaim.flatMap(volume.claims()::get).filter(node -> !VolumeRecords.failsOver(state, volume, node));
     }
 
     /** How many other replicas of this service have their data on each node. */
@@ -336,7 +336,7 @@ public final class VolumeAffinity {
 
     private SortedSet<NodeId> nodesWithData(LocalVolume volume) {
         var nodes = volume.nodes();
-        nodes.removeIf(node -> VolumeRecords.failsOver(state, node));
+        nodes.removeIf(node -> VolumeRecords.failsOver(state, volume, node));
         return nodes;
     }
 

@@ -9,6 +9,7 @@ import io.stackctl.cluster.LocalVolume.Transfer;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.storage.VolumeRemedies;
 import java.time.Instant;
@@ -70,6 +71,13 @@ public final class VolumeOperations {
                     .flatMap(user -> VolumeMount.of(user.spec()).stream())
                     .filter(VolumeMount::pinsToNode)
                     .forEach(mount -> queue.add(mount.name()));
+            Optional<StandbyState.Copy> standby = standbyCopy(volume.get());
+            if (standby.isPresent()) {
+                state.volumes()
+                        .values()
+                        .filter(other -> standbyCopy(other).equals(standby))
+                        .forEach(other -> queue.add(other.name()));
+            }
             // A group that is already split across nodes is brought together by moving its members one by one.
             users.pinnedUsers(volume.get().name())
                     .flatMap(user -> groups.of(state, user.spec()).stream())
@@ -204,7 +212,10 @@ public final class VolumeOperations {
 
     private static LocalVolume afterTransfer(LocalVolume volume) {
         var transfer = volume.transfer().orElseThrow();
-        var after = volume.with(Optional.empty()).with(transfer.to(), Copy.CURRENT);
+        var after = volume.with(Optional.empty())
+                .with(transfer.to(), Copy.CURRENT)
+                .withStandby(volume.standby()
+                        .map(standby -> standby.afterReplacementOn(transfer.to().value())));
         if (transfer.from().isEmpty()) {
             // Do not record a copy that was imported for a global service if replicas use the volume on other nodes:
             // they could otherwise be placed with that copy.
@@ -249,6 +260,15 @@ public final class VolumeOperations {
      * itself must be told that the data is gone.
      */
     public static Outcome forget(ClusterState state, String name, NodeId node) {
+        Optional<StandbyState.Copy> standby =
+                state.volumes().get(name).filter(known -> known.isOn(node)).flatMap(VolumeOperations::standbyCopy);
+        if (standby.isPresent()) {
+            return refused("volume " + name
+                    + " has a standby, which an empty volume would overwrite; use it with `stackctl volume promote "
+                    + name + "`, or first delete it with `stackctl volume rm --node "
+                    + VolumeRemedies.nodeArgument(
+                            state, new NodeId(standby.get().node())) + " " + name + "`");
+        }
         if (nodesWaitingFor(state, name).contains(node)) {
             return new Outcome.Accepted(List.of());
         }
@@ -273,7 +293,8 @@ public final class VolumeOperations {
         if (volume.filter(LocalVolume::hasTransferOrRestore).isPresent()) {
             return Optional.of(refuseAsBusy(state, volume.get()).reason());
         }
-        boolean outdated = volume.filter(known -> known.copies().containsKey(node) && !known.isOn(node))
+        boolean outdated = volume.filter(known ->
+                        (known.copies().containsKey(node) && !known.isOn(node)) || hasOnlyStandbyOn(known, node))
                 .isPresent();
         var services = new TreeSet<>(
                 outdated ? List.<String>of() : VolumeUsers.of(state).names(name));
@@ -300,12 +321,29 @@ public final class VolumeOperations {
         if (reason.isPresent()) {
             return refused(reason.get());
         }
-        return new Outcome.Accepted(state.volumes().get(name).map(volume -> volume.without(node)).stream()
+        return new Outcome.Accepted(state.volumes().get(name).map(volume -> withoutCopy(volume, node)).stream()
                 .<Change>map(remaining -> remaining.copies().isEmpty()
                                 && !(untracked && remaining.owner().isPresent())
                         ? new Change.RemoveVolume(name)
                         : new Change.PutVolume(remaining))
                 .toList());
+    }
+
+    private static LocalVolume withoutCopy(LocalVolume volume, NodeId node) {
+        if (hasOnlyStandbyOn(volume, node)) {
+            return volume.withStandby(volume.standby().map(standby -> standby.afterReplacementOn(node.value())));
+        }
+        LocalVolume remaining = volume.without(node);
+        return remaining.nodes().isEmpty() ? remaining.withStandby(Optional.empty()) : remaining;
+    }
+
+    private static boolean hasOnlyStandbyOn(LocalVolume volume, NodeId node) {
+        return !volume.copies().containsKey(node)
+                && volume.standby().orElse(StandbyState.EMPTY).hasCopyOn(node.value());
+    }
+
+    private static Optional<StandbyState.Copy> standbyCopy(LocalVolume volume) {
+        return volume.standby().flatMap(StandbyState::copy);
     }
 
     /** The tasks that have not ended and mount the volume on one of the nodes. */

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.storage.VolumeRemedies;
 import java.util.Collection;
 import java.util.List;
@@ -38,6 +39,21 @@ public final class VolumeReasons {
         }
         var remedies = VolumeRemedies.of(state, volume, id);
         var found = state.nodes().get(id);
+        StandbyState standby =
+                state.volumes().get(volume).flatMap(LocalVolume::standby).orElse(StandbyState.EMPTY);
+        if (standby.copy().isPresent()) {
+            String promote = "use its standby with `stackctl volume promote " + volume + "`";
+            if (found.isEmpty()) {
+                return prefix + ", which was removed from the cluster; " + promote;
+            }
+            if (found.get().status().state() != Node.State.READY) {
+                return prefix + ", which is down; bring the node back, or " + promote;
+            }
+            if (found.get().availability() == Node.Availability.DRAIN
+                    && standby.failure().isEmpty()) {
+                return "volume " + volume + " is waiting to move from the drained node " + name + " to its standby";
+            }
+        }
         if (found.isEmpty()) {
             return prefix + ", which was removed from the cluster; " + restoreHint(state, volume, name)
                     + remedies.reclaimOrForget();

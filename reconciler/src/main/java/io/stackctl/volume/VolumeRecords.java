@@ -58,10 +58,11 @@ final class VolumeRecords {
 
     /**
      * Whether tasks fail over from this unavailable node without their data. They do so only in a cluster that is not
-     * set to wait for volumes.
+     * set to wait for volumes, and never if the volume has a standby.
      */
-    static boolean failsOver(ClusterState state, NodeId id) {
+    static boolean failsOver(ClusterState state, LocalVolume volume, NodeId id) {
         return !state.settings().waitsForVolumes()
+                && volume.standby().isEmpty()
                 && state.nodes()
                         .get(id)
                         .map(node -> !node.keepsTasks()
@@ -108,7 +109,8 @@ final class VolumeRecords {
                         : withoutUnusedClaims(state, index, after, spec, node).with(claim, node);
             }
             for (var other : before.nodes()) {
-                boolean vacated = before.claims().get(claim).equals(Optional.of(other)) || failsOver(state, other);
+                boolean vacated =
+                        before.claims().get(claim).equals(Optional.of(other)) || failsOver(state, before, other);
                 if (vacated && !other.equals(node) && after.claimsOn(other).isEmpty()) {
                     after = after.retiredOn(other);
                 }

@@ -20,6 +20,7 @@ final class Modules {
         "io.stackctl.release..",
         "io.stackctl.volume..",
         "io.stackctl.storage..",
+        "io.stackctl.standby..",
         "io.stackctl.rollout..",
         "io.stackctl.backup..",
         "io.stackctl.option..",

@@ -26,6 +26,7 @@ public final class VolumeCodec {
         volume.transfer().map(VolumeCodec::toMessage).ifPresent(message::setTransfer);
         volume.owner().ifPresent(message::setOwner);
         volume.restores().forEach(restore -> message.addRestores(BackupCodec.toMessage(restore)));
+        volume.standby().map(StandbyStateCodec::toMessage).ifPresent(message::setStandby);
         return message.build();
     }
 
@@ -63,7 +64,8 @@ public final class VolumeCodec {
                 claims,
                 Decoding.when(message.hasTransfer(), message.getTransfer(), VolumeCodec::read),
                 Decoding.when(message.hasOwner(), message.getOwner(), owner -> owner),
-                Decoding.each(message.getRestoresList(), BackupCodec::restore));
+                Decoding.each(message.getRestoresList(), BackupCodec::restore),
+                Decoding.when(message.hasStandby(), message.getStandby(), StandbyStateCodec::read));
     }
 
     private static LocalVolume.Copy read(VolumeCopyStateMessage state) throws DecodeException {

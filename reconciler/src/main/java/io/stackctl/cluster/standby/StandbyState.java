@@ -1,0 +1,84 @@
+package io.stackctl.cluster.standby;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/** What the cluster knows about a volume's standby. Nodes are given by their IDs. */
+public record StandbyState(
+        Optional<Copy> copy,
+        Optional<Attempt> attempt,
+        Optional<Failure> failure,
+        Optional<Promotion> promotion,
+        Optional<Failover> lastFailover) {
+    public static final StandbyState EMPTY =
+            new StandbyState(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    /**
+     * The newest complete copy.
+     *
+     * @param id shared by the volumes that were copied at the same instant
+     * @param dataAt the copy has every write before this time
+     * @param outdated whether the volume has been restored, imported or moved since
+     */
+    public record Copy(String id, String node, Instant dataAt, boolean outdated) {}
+
+    /** The copy that is being made. No other may be recorded. */
+    public record Attempt(String id, String node, Instant startedAt) {}
+
+    /** The kinds of work that can fail. Each is retried independently. */
+    public enum Step {
+        COPY,
+        SWITCHOVER,
+        PROMOTION
+    }
+
+    /** {@code count} is the number of consecutive failures of the step. */
+    public record Failure(Step step, String node, Instant at, int count, String error) {}
+
+    /**
+     * Marks the volume's transfer as the promotion of its standby.
+     *
+     * @param requiresLeases whether a writer without a lease must report that it has stopped
+     * @param fenced whether the volume's tasks have stopped
+     */
+    public record Promotion(boolean automatic, boolean requiresLeases, boolean fenced) {}
+
+    /** A completed promotion. */
+    public record Failover(String from, String to, Instant dataAt, Instant at) {}
+
+    public StandbyState withCopy(Optional<Copy> other) {
+        return new StandbyState(other, attempt, failure, promotion, lastFailover);
+    }
+
+    public StandbyState withAttempt(Optional<Attempt> other) {
+        return new StandbyState(copy, other, failure, promotion, lastFailover);
+    }
+
+    public StandbyState withFailure(Optional<Failure> other) {
+        return new StandbyState(copy, attempt, other, promotion, lastFailover);
+    }
+
+    public StandbyState withPromotion(Optional<Promotion> other) {
+        return new StandbyState(copy, attempt, failure, other, lastFailover);
+    }
+
+    public StandbyState withFailover(Failover other) {
+        return new StandbyState(copy, attempt, failure, promotion, Optional.of(other));
+    }
+
+    public Optional<Failure> failureOf(Step step) {
+        return failure.filter(last -> last.step() == step);
+    }
+
+    public boolean hasCopyOn(String node) {
+        return copy.isPresent() && copy.get().node().equals(node);
+    }
+
+    /** The state after a move, an import or a restore has put the volume's data on the node. */
+    public StandbyState afterReplacementOn(String node) {
+        Optional<Copy> kept = hasCopyOn(node)
+                ? Optional.empty()
+                : copy.map(old -> new Copy(old.id(), old.node(), old.dataAt(), true));
+        return new StandbyState(kept, Optional.empty(), Optional.empty(), Optional.empty(), lastFailover);
+    }
+}

@@ -1,0 +1,5 @@
+/** The stored state of standbys. The parent package depends on this one, which is not exported. */
+@NullMarked
+package io.stackctl.cluster.standby;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,105 @@
+package io.stackctl.standby;
+
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.spec.DataDirectory;
+import io.stackctl.spec.standby.StandbyPolicy;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Volumes that have one standby.
+ *
+ * @param name the first volume that has a policy
+ * @param volumes those that have a location, sorted by name
+ */
+public record StandbyGroup(String name, StandbyPolicy policy, List<GroupMember> members, List<LocalVolume> volumes) {
+    public List<String> names() {
+        return volumes.stream().map(LocalVolume::name).toList();
+    }
+
+    /** The stack that asks for the standby; empty for a standalone service. */
+    public String stack() {
+        return declaringStacks().findFirst().orElse("");
+    }
+
+    private Stream<String> declaringStacks() {
+        return members.stream()
+                .filter(member -> StandbyPolicy.isDeclaredIn(member.spec().labels()))
+                .map(GroupMember::stack);
+    }
+
+    /** The node that has all of the volumes; empty if they cannot be copied from one node. */
+    public Optional<NodeId> source() {
+        var nodes = new TreeSet<NodeId>();
+        volumes.forEach(volume -> nodes.addAll(volume.nodes()));
+        return nodes.size() == 1 && hostDirectory().isEmpty() ? Optional.of(nodes.first()) : Optional.empty();
+    }
+
+    /** A directory of the host that keeps a member on its node. */
+    public Optional<DataDirectory> hostDirectory() {
+        return members.stream()
+                .flatMap(member -> DataDirectory.of(member.spec()).stream())
+                .findFirst();
+    }
+
+    /** The stored state. Operations change all volumes alike, but one that has just joined the group has no copy. */
+    public StandbyState standby() {
+        return volumes.stream()
+                .flatMap(volume -> volume.standby().stream())
+                .max(Comparator.comparing(
+                        standby -> standby.copy().map(StandbyState.Copy::dataAt).orElse(Instant.MIN)))
+                .orElse(StandbyState.EMPTY);
+    }
+
+    /** The copy, if it covers every volume and none has been replaced since. */
+    public Optional<StandbyState.Copy> completeCopy() {
+        Optional<StandbyState.Copy> copy = standby().copy();
+        boolean coversAll = volumes.stream()
+                .allMatch(volume -> volume.standby().flatMap(StandbyState::copy).equals(copy));
+        return copy.filter(found -> coversAll && !found.outdated() && source().isPresent());
+    }
+
+    public boolean isBusy() {
+        return volumes.stream().anyMatch(LocalVolume::hasTransferOrRestore);
+    }
+
+    public boolean isStale(Instant dataAt, Instant now) {
+        return now.isAfter(dataAt.plus(policy.maxAge()));
+    }
+
+    /** The earliest time for the step, given its last failure. */
+    public Instant retryAt(StandbyState.Step step) {
+        return standby().failureOf(step).map(StandbyLimits::retryAt).orElse(Instant.MIN);
+    }
+
+    /** A writer from a stack that has not asked for a standby. One stack cannot accept the loss of another's writes. */
+    public Optional<GroupMember> foreignWriter() {
+        List<String> stacks = declaringStacks().toList();
+        return members.stream()
+                .filter(member -> member.writes() && !stacks.contains(member.stack()))
+                .findFirst();
+    }
+
+    /** Why the services' specs prevent the automatic failover that the policy asks for. */
+    public Optional<String> whyNotAutomatic() {
+        if (!policy.automatic()) {
+            return Optional.empty();
+        }
+        if (foreignWriter().isPresent()) {
+            return Optional.of("service " + foreignWriter().get().spec().name()
+                    + " of another stack would lose writes too, and has no x-standby");
+        }
+        return members.stream()
+                .filter(member -> policy.lease()
+                        && member.writes()
+                        && member.spec().pace().lease().isEmpty())
+                .map(member -> "service " + member.spec().name() + " has no x-lease")
+                .findFirst();
+    }
+}

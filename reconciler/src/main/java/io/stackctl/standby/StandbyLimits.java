@@ -1,0 +1,29 @@
+package io.stackctl.standby;
+
+import io.stackctl.cluster.standby.StandbyState;
+import java.time.Duration;
+import java.time.Instant;
+
+/** The delays and limits of standbys. */
+public final class StandbyLimits {
+    /** The consecutive failures after which another target is tried, and a problem is reported. */
+    public static final int FAILURES_PER_TARGET = 4;
+
+    /** How long a promotion may take, in addition to the leases that it waits for. */
+    static final Duration PROMOTION_TIMEOUT = Duration.ofMinutes(10);
+
+    static final int MAX_ERROR_LENGTH = 400;
+
+    private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(5);
+    private static final int MAX_DOUBLINGS = 4;
+
+    /** Higher, because each attempt may stop the service. */
+    private static final int MAX_SWITCHOVER_DOUBLINGS = 8;
+
+    private StandbyLimits() {}
+
+    static Instant retryAt(StandbyState.Failure failure) {
+        int limit = failure.step() == StandbyState.Step.SWITCHOVER ? MAX_SWITCHOVER_DOUBLINGS : MAX_DOUBLINGS;
+        return failure.at().plus(FIRST_RETRY_DELAY.multipliedBy(1L << Math.clamp(failure.count() - 1L, 0, limit)));
+    }
+}

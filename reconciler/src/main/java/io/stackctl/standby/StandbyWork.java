@@ -1,0 +1,107 @@
+package io.stackctl.standby;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.standby.StandbyState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** What the leader has to do on the nodes' disks. Work stays listed until its result is recorded. */
+public final class StandbyWork {
+    /** {@code keep} is the recorded copy on the target, which must stay intact until the new one is recorded. */
+    public record CopyJob(List<String> volumes, NodeId from, NodeId to, Optional<String> keep) {}
+
+    /** Turns a standby copy into the node's volumes. Their tasks have stopped. */
+    public record Install(List<String> volumes, NodeId node, String copy, String transfer) {}
+
+    /** A move from a drained node to the node of the standby. */
+    public record Switchover(List<String> volumes, NodeId from, NodeId to) {}
+
+    private StandbyWork() {}
+
+    public static List<CopyJob> dueCopies(ClusterState state, Instant now) {
+        var targets = new StandbyTargets(state);
+        var jobs = new ArrayList<CopyJob>();
+        for (StandbyGroup group : StandbyGroups.located(state)) {
+            if (!canRead(state, group) || now.isBefore(group.retryAt(StandbyState.Step.COPY))) {
+                continue;
+            }
+            Optional<NodeId> target = targets.choose(group, now);
+            if (target.isPresent() && isDue(group, target.get(), now)) {
+                jobs.add(copyJob(group, target.get()));
+            }
+        }
+        return jobs;
+    }
+
+    static boolean canRead(ClusterState state, StandbyGroup group) {
+        return !group.isBusy()
+                && group.source()
+                        .filter(node -> StandbyTargets.canCopy(state, node))
+                        .isPresent();
+    }
+
+    private static boolean isDue(StandbyGroup group, NodeId target, Instant now) {
+        Optional<StandbyState.Copy> copy = group.completeCopy();
+        return copy.isEmpty()
+                || group.standby().attempt().isPresent()
+                || !copy.get().node().equals(target.value())
+                || !now.isBefore(copy.get().dataAt().plus(group.policy().interval()));
+    }
+
+    static CopyJob copyJob(StandbyGroup group, NodeId target) {
+        Optional<StandbyState.Copy> keep =
+                group.standby().copy().filter(copy -> copy.node().equals(target.value()));
+        return new CopyJob(group.names(), group.source().orElseThrow(), target, keep.map(StandbyState.Copy::id));
+    }
+
+    public static List<Install> dueInstalls(ClusterState state) {
+        return Promotion.all(state).stream()
+                .filter(promotion -> promotion.stored().fenced())
+                .map(Promotion::install)
+                .toList();
+    }
+
+    public static List<Switchover> dueSwitchovers(ClusterState state, Instant now) {
+        var targets = new StandbyTargets(state);
+        var due = new ArrayList<Switchover>();
+        for (StandbyGroup group : StandbyGroups.located(state)) {
+            if (!canRead(state, group)
+                    || !isDrained(state, group)
+                    || now.isBefore(group.retryAt(StandbyState.Step.SWITCHOVER))) {
+                continue;
+            }
+            Optional<NodeId> target = group.completeCopy().map(copy -> new NodeId(copy.node()));
+            if (target.isPresent() && targets.isEligible(group, target.get())) {
+                due.add(new Switchover(group.names(), group.source().orElseThrow(), target.get()));
+            }
+        }
+        return due;
+    }
+
+    static boolean isDrained(ClusterState state, StandbyGroup group) {
+        Optional<Node> source = group.source().flatMap(state.nodes()::get);
+        return source.isPresent() && source.get().availability() == Node.Availability.DRAIN;
+    }
+
+    /** The volumes whose standby data the node must keep, including partial copies that a retry continues. */
+    public static SortedSet<String> retainedOn(ClusterState state, NodeId node) {
+        var names = new TreeSet<String>();
+        Optional<String> id = Optional.of(node.value());
+        for (LocalVolume volume : state.volumes()) {
+            StandbyState standby = volume.standby().orElse(StandbyState.EMPTY);
+            if (standby.hasCopyOn(node.value())
+                    || standby.attempt().map(StandbyState.Attempt::node).equals(id)
+                    || standby.failure().map(StandbyState.Failure::node).equals(id)) {
+                names.add(volume.name());
+            }
+        }
+        return names;
+    }
+}

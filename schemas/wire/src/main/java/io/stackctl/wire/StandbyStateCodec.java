@@ -1,0 +1,92 @@
+package io.stackctl.wire;
+
+import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.wire.proto.StandbyStateMessage;
+import io.stackctl.wire.proto.StoredStandbyAttemptMessage;
+import io.stackctl.wire.proto.StoredStandbyCopyMessage;
+import io.stackctl.wire.proto.StoredStandbyFailoverMessage;
+import io.stackctl.wire.proto.StoredStandbyFailureMessage;
+import io.stackctl.wire.proto.StoredStandbyPromotionMessage;
+import io.stackctl.wire.proto.StoredStandbyStepMessage;
+
+/** Converts the stored state of a standby to and from its message. */
+final class StandbyStateCodec {
+    private static final EnumTable<StandbyState.Step, StoredStandbyStepMessage> STEPS =
+            EnumTable.of(StandbyState.Step.class, StoredStandbyStepMessage.class, "STORED_STANDBY_STEP_");
+
+    private StandbyStateCodec() {}
+
+    static StandbyStateMessage toMessage(StandbyState standby) {
+        var message = StandbyStateMessage.newBuilder();
+        standby.copy()
+                .ifPresent(copy -> message.setCopy(StoredStandbyCopyMessage.newBuilder()
+                        .setId(copy.id())
+                        .setNode(copy.node())
+                        .setDataAt(Scalars.toMessage(copy.dataAt()))
+                        .setOutdated(copy.outdated())));
+        standby.attempt()
+                .ifPresent(attempt -> message.setAttempt(StoredStandbyAttemptMessage.newBuilder()
+                        .setId(attempt.id())
+                        .setNode(attempt.node())
+                        .setStartedAt(Scalars.toMessage(attempt.startedAt()))));
+        standby.failure()
+                .ifPresent(failure -> message.setFailure(StoredStandbyFailureMessage.newBuilder()
+                        .setStep(STEPS.toMessage(failure.step()))
+                        .setNode(failure.node())
+                        .setAt(Scalars.toMessage(failure.at()))
+                        .setCount(failure.count())
+                        .setError(failure.error())));
+        standby.promotion()
+                .ifPresent(promotion -> message.setPromotion(StoredStandbyPromotionMessage.newBuilder()
+                        .setAutomatic(promotion.automatic())
+                        .setRequiresLeases(promotion.requiresLeases())
+                        .setFenced(promotion.fenced())));
+        standby.lastFailover()
+                .ifPresent(failover -> message.setLastFailover(StoredStandbyFailoverMessage.newBuilder()
+                        .setFrom(failover.from())
+                        .setTo(failover.to())
+                        .setDataAt(Scalars.toMessage(failover.dataAt()))
+                        .setAt(Scalars.toMessage(failover.at()))));
+        return message.build();
+    }
+
+    static StandbyState read(StandbyStateMessage message) throws DecodeException {
+        return new StandbyState(
+                Decoding.when(message.hasCopy(), message.getCopy(), StandbyStateCodec::copy),
+                Decoding.when(message.hasAttempt(), message.getAttempt(), StandbyStateCodec::attempt),
+                Decoding.when(message.hasFailure(), message.getFailure(), StandbyStateCodec::failure),
+                Decoding.when(message.hasPromotion(), message.getPromotion(), StandbyStateCodec::promotion),
+                Decoding.when(message.hasLastFailover(), message.getLastFailover(), StandbyStateCodec::failover));
+    }
+
+    private static StandbyState.Copy copy(StoredStandbyCopyMessage message) throws DecodeException {
+        return new StandbyState.Copy(
+                message.getId(), message.getNode(), Scalars.fromMessage(message.getDataAt()), message.getOutdated());
+    }
+
+    private static StandbyState.Attempt attempt(StoredStandbyAttemptMessage message) throws DecodeException {
+        return new StandbyState.Attempt(
+                message.getId(), message.getNode(), Scalars.fromMessage(message.getStartedAt()));
+    }
+
+    private static StandbyState.Failure failure(StoredStandbyFailureMessage message) throws DecodeException {
+        return new StandbyState.Failure(
+                STEPS.fromMessage(message.getStep()),
+                message.getNode(),
+                Scalars.fromMessage(message.getAt()),
+                message.getCount(),
+                message.getError());
+    }
+
+    private static StandbyState.Promotion promotion(StoredStandbyPromotionMessage message) {
+        return new StandbyState.Promotion(message.getAutomatic(), message.getRequiresLeases(), message.getFenced());
+    }
+
+    private static StandbyState.Failover failover(StoredStandbyFailoverMessage message) throws DecodeException {
+        return new StandbyState.Failover(
+                message.getFrom(),
+                message.getTo(),
+                Scalars.fromMessage(message.getDataAt()),
+                Scalars.fromMessage(message.getAt()));
+    }
+}
