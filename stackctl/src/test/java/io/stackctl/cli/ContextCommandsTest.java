@@ -117,6 +117,8 @@ class ContextCommandsTest {
                 "context create fresh ~ specify the context's host",
                 "context create fresh --host http://x ~ invalid host http://x",
                 "context create fresh --host ssh://-oProxyCommand=x ~ invalid host ssh://-oProxyCommand=x",
+                "context create fresh --host ssh://a,tcp://b ~ invalid host list ssh://a,tcp://b",
+                "context create fresh --host ssh://a, ~ invalid host ssh://a,",
                 "context create fresh --host ssh://a@-b ~ invalid host ssh://a@-b",
                 "context create fresh --host ssh://a:99999 ~ invalid host ssh://a:99999",
                 "context use none ~ context \"none\" does not exist",

@@ -26,6 +26,7 @@ final class Benchmark {
                     SwarmClusterMeasurements.measure(table);
                 }
                 case "requests" -> RequestMeasurements.measure(table);
+                case "ssh" -> SshMeasurements.measure(table);
                 case "scale" -> ScaleMeasurements.measure(table, parts);
                 case "volumes" -> VolumeMeasurements.measure(table);
                 case "backups" -> BackupMeasurements.measure(table);

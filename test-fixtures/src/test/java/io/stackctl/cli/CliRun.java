@@ -40,8 +40,13 @@ public record CliRun(int code, String out, String err) {
     /** Starts a command in the background. {@code err} receives its error output as it is written. */
     public static CompletableFuture<CliRun> begun(Path socket, ByteArrayOutputStream err, String... arguments) {
         var whole = Stream.concat(Stream.of("--host", "unix://" + socket), Stream.of(arguments));
-        return CompletableFuture.supplyAsync(() ->
-                run(Map.of("USER", "tester"), "", ClusterClient::connect, err, false, whole.toArray(String[]::new)));
+        return CompletableFuture.supplyAsync(() -> run(
+                Map.of("USER", "tester"),
+                "",
+                new CommandContext.NetworkConnector(),
+                err,
+                false,
+                whole.toArray(String[]::new)));
     }
 
     /** Runs a command with the contexts stored in {@code directory}. */
@@ -68,11 +73,12 @@ public record CliRun(int code, String out, String err) {
 
     /** Runs a command whose standard output is a terminal. */
     public static CliRun onTerminal(Map<String, String> environment, String... arguments) {
-        return run(environment, "", ClusterClient::connect, new ByteArrayOutputStream(), true, arguments);
+        return run(
+                environment, "", new CommandContext.NetworkConnector(), new ByteArrayOutputStream(), true, arguments);
     }
 
     private static CliRun run(Map<String, String> environment, String input, String... arguments) {
-        return run(environment, input, ClusterClient::connect, arguments);
+        return run(environment, input, new CommandContext.NetworkConnector(), arguments);
     }
 
     static CliRun run(

@@ -244,9 +244,10 @@ class ClusterRunTest {
                 unshare --mount sh -ec "mount -t tmpfs tmpfs /run; mkdir /run/sshd; %s -f $PWD/ssh/sshd_config"
                 until [ -s ssh/pid ]; do sleep 0.1; done
                 trap 'kill $(cat ssh/pid)' EXIT
-                export PATH=$PWD/ssh:$PATH STACKCTL_HOST=ssh://root@127.0.0.1:2222
+                export XDG_RUNTIME_DIR=$PWD PATH=$PWD/ssh:$PATH STACKCTL_HOST=ssh://root@127.0.0.1:2222
                 stackctl run box cat < random | cmp random
                 stackctl exec -i box cat < random | cmp random
+                STACKCTL_SSH_SHARING=off stackctl exec -i box cat < random | cmp random
                 """.formatted(Commands.path("ssh", "openssh-client"), Commands.path("sshd", "openssh-server")));
     }
 

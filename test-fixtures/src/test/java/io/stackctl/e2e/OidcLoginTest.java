@@ -3,6 +3,7 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.CliRun;
+import io.stackctl.fixtures.FreePorts;
 import io.stackctl.fixtures.LoopbackProxy;
 import io.stackctl.fixtures.PrivateCertificate;
 import io.stackctl.fixtures.node.LoopbackIssuer;
@@ -66,6 +67,24 @@ class OidcLoginTest {
                 "deploy",
                 "--stack",
                 "shop");
+    }
+
+    @Test
+    void aJobSkipsHostsThatAreDownOrInAnotherCluster() throws Exception {
+        try (var issuer = new LoopbackIssuer();
+                var manager = new LocalDaemon(root, "m1");
+                var foreign = new LocalDaemon(root, "m2")) {
+            manager.init();
+            foreign.init();
+            trust(manager, issuer, "hub", "github");
+            var job = job(manager, issuer.githubRunner(Map.of()));
+            job.put(
+                    "STACKCTL_HOST",
+                    "tcp://127.0.0.1:%d,tcp://%s,tcp://%s"
+                            .formatted(FreePorts.next(), foreign.address(), manager.address()));
+            assertThat(login(job).all()).contains("Logged in as hub");
+            assertThat(CliRun.with(job, "node", "ls", "-q").out()).isEqualTo(manager.id() + "\n");
+        }
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.stackctl.cli.build;
 
+import io.stackctl.cli.client.connection.DockerSsh;
+import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.image.LocalEngine;
@@ -235,20 +237,23 @@ final class DockerBuilder {
         var command = new ArrayList<>(List.of(engine.program()));
         command.addAll(arguments);
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().putAll(context.environment());
+        builder.environment().putAll(DockerSsh.environment(context.environment()));
         builder.environment().putAll(variables);
         Process process;
         try {
             process = builder.start();
         } catch (IOException _) {
-            throw failure(target, verb, "cannot run docker; install the Docker CLI on this host");
+            throw failure(target, verb, "cannot run docker; install the Docker CLI on this host" + remoteEngineHint());
         }
         try {
             Thread.ofVirtual().name("dockerfile").start(() -> writeInput(process, input));
             var tail = forward(process.getInputStream());
             int code = process.waitFor();
             if (code != 0) {
-                throw failure(target, verb, "docker exited with code " + code + (quiet ? "\n" + tail.strip() : ""));
+                throw failure(
+                        target,
+                        verb,
+                        "docker exited with code " + code + (quiet ? "\n" + tail.strip() : "") + remoteEngineHint());
             }
             return tail;
         } catch (IOException problem) {
@@ -256,6 +261,16 @@ final class DockerBuilder {
         } finally {
             process.destroy();
         }
+    }
+
+    private String remoteEngineHint() throws CommandException, InterruptedException {
+        if (context.environment().containsKey("DOCKER_HOST")
+                || context.host() instanceof HostAddress.Unix
+                || engine.isReachable()) {
+            return "";
+        }
+        return "\nNo local Docker Engine responds. To build on a server, set DOCKER_HOST="
+                + (context.host() instanceof HostAddress.Ssh ssh ? ssh.toString() : "ssh://USER@HOST");
     }
 
     private static void writeInput(Process process, String input) {

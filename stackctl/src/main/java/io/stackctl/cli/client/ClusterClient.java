@@ -4,18 +4,16 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.stackctl.cli.client.call.Calls;
-import io.stackctl.cli.client.call.ManagerAddressCache;
-import io.stackctl.cli.client.call.ManagerFailover;
+import io.stackctl.cli.client.call.ClusterTarget;
+import io.stackctl.cli.client.call.FailoverChannel;
 import io.stackctl.cli.client.call.StaleReads;
 import io.stackctl.cli.client.call.WaitNotice;
-import io.stackctl.cli.client.connection.ClientCertificate;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.ConnectionThread;
+import io.stackctl.cli.client.connection.DaemonLink;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.cli.client.connection.Preload;
-import io.stackctl.cli.client.connection.SshConnection;
-import io.stackctl.cli.client.connection.TcpConnection;
 import io.stackctl.cli.client.connection.UnixConnection;
 import io.stackctl.cli.client.state.ContentKind;
 import io.stackctl.cli.client.state.DaemonStatus;
@@ -46,7 +44,6 @@ import io.stackctl.wire.proto.RollbackServiceRequest;
 import io.stackctl.wire.proto.RollbackStackRequest;
 import io.stackctl.wire.proto.WatchStackRequest;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -73,50 +70,28 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Connects to a daemon, or fails immediately with the reason. */
     public static ClusterClient connect(HostAddress host) throws ClusterException, InterruptedException {
-        return open(host).withOlderClusterGuard();
+        return host instanceof HostAddress.Unix unix ? local(unix) : connectTo(ClusterTarget.of(host));
     }
 
-    private static ClusterClient open(HostAddress host) throws ClusterException, InterruptedException {
-        return switch (host) {
-            case HostAddress.Unix unix -> {
-                var thread = new ConnectionThread();
-                var pendingChannel = Preload.begin(() -> UnixConnection.openLightweight(unix, thread));
-                UnixConnection.probe(unix);
-                var channel = pendingChannel.await();
-                yield new ClusterClient(channel, channel, thread::close);
-            }
-            case HostAddress.Ssh remote -> overSsh(SshConnection.command("ssh", remote));
-            case HostAddress.Tcp remote -> {
-                var file = remote.certificate()
-                        .orElseThrow(
-                                () -> new ClusterException(
-                                        ClusterException.Reason.REFUSED,
-                                        remote
-                                                + " requires a client certificate: specify its file with --certificate or "
-                                                + "$STACKCTL_CERTIFICATE. An operator can create one with: stackctl swarm client create"));
-                var certificate = ClientCertificate.read(file);
-                certificate.checkNotExpired(file.toString(), Instant.now());
-                var first =
-                        ManagerFailover.firstReachable(ManagerAddressCache.candidates(remote), TcpConnection::probe);
-                var thread = new ConnectionThread();
-                var connection = TcpConnection.open(first, certificate, thread);
-                Channel channel = remote.managersFile()
-                        .map(cacheFile -> ClientInterceptors.intercept(connection, new ManagerAddressCache(cacheFile)))
-                        .orElse(connection);
-                yield new ClusterClient(connection, channel, thread::close);
-            }
-        };
+    /** Connects to the target's host or to another manager of its cluster. */
+    public static ClusterClient connectTo(ClusterTarget target) throws ClusterException, InterruptedException {
+        return target.host() instanceof HostAddress.Unix unix
+                ? local(unix)
+                : over(FailoverChannel.open(target)).withOlderClusterGuard();
+    }
+
+    private static ClusterClient local(HostAddress.Unix unix) throws ClusterException, InterruptedException {
+        var thread = new ConnectionThread();
+        var pendingChannel = Preload.begin(() -> UnixConnection.openLightweight(unix, thread));
+        UnixConnection.probe(unix);
+        var channel = pendingChannel.await();
+        return new ClusterClient(channel, channel, thread::close).withOlderClusterGuard();
     }
 
     /** Connects through an ssh command line that runs {@code stackctl dial-stdio}. */
     public static ClusterClient overSsh(List<String> command) throws ClusterException, InterruptedException {
-        var ssh = SshConnection.open(command);
-        var thread = new ConnectionThread();
-        var channel = UnixConnection.open(ssh.socket(), thread);
-        return new ClusterClient(channel, channel, () -> {
-            thread.close();
-            ssh.close();
-        });
+        var link = DaemonLink.overRelay(command, "ssh", /* showErrors= */ false);
+        return new ClusterClient(link.channel(), link.channel(), link.release());
     }
 
     /** Returns a client that uses {@code channel} and closes it when the client is closed. */
@@ -353,7 +328,9 @@ public final class ClusterClient implements AutoCloseable {
             var reply = control(Limits.CALL_TIMEOUT).listNodes(request);
             return new Responses.Nodes(
                     ResponseMessages.nodes(reply.getNodesList()),
-                    reply.getSelf(),
+                    connection instanceof FailoverChannel remote
+                            ? remote.self().orElse(reply.getSelf())
+                            : reply.getSelf(),
                     reply.getLeader(),
                     List.copyOf(reply.getSilentList()),
                     List.copyOf(reply.getNeedingRotationList()),

@@ -5,6 +5,8 @@ import io.grpc.ManagedChannel;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.call.ManagerFailover;
+import io.stackctl.cli.client.call.RetryWindow;
 import io.stackctl.cli.client.connection.ClientKey;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.ClusterException.Reason;
@@ -25,8 +27,12 @@ import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -50,31 +56,54 @@ public final class TokenLogin {
 
     /** {@code rule} names the trust rule to use, or is empty to let the manager choose one. */
     public static CertificateClient.IssuedCertificate exchange(
-            HostAddress.Tcp host, String digest, String token, String rule)
+            List<HostAddress.Tcp> hosts, String digest, String token, String rule)
             throws ClusterException, InterruptedException {
-        TcpConnection.probe(host);
+        var key = ClientKey.create();
+        var request = ExchangeTokenRequest.newBuilder()
+                .setToken(token)
+                .setRule(rule)
+                .setSigningRequest(ByteString.copyFrom(key.signingRequest()))
+                .build();
+        var candidates = new ArrayList<>(hosts);
+        var retries = new RetryWindow(Limits.RETRY_TIMEOUT);
         try (var thread = new ConnectionThread()) {
-            var trust = verifyRoot(host, digest, fetchRoot(host, thread));
-            var key = ClientKey.create();
-            var request = ExchangeTokenRequest.newBuilder()
-                    .setToken(token)
-                    .setRule(rule)
-                    .setSigningRequest(ByteString.copyFrom(key.signingRequest()))
-                    .build();
-            var channel = TcpConnection.open(host, SslContextBuilder.forClient().trustManager(trust), thread);
-            return call(
-                    channel,
-                    () -> CertificateClient.issued(
-                            key,
-                            TokenExchangeGrpc.newBlockingStub(channel)
-                                    .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                                    .exchangeToken(request)));
+            while (true) {
+                try {
+                    var channel = connect(candidates, digest, thread);
+                    return call(
+                            channel,
+                            () -> CertificateClient.issued(
+                                    key,
+                                    TokenExchangeGrpc.newBlockingStub(channel)
+                                            .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                                            .exchangeToken(request)));
+                } catch (ClusterException failure) {
+                    if (failure.reason() != Reason.TRY_AGAIN || !retries.sleepBeforeRetry()) {
+                        throw failure;
+                    }
+                    // The manager may be cut off from the others.
+                    Collections.rotate(candidates, -1);
+                }
+            }
         }
+    }
+
+    /** Connects to the first manager whose root certificate has the digest. */
+    private static ManagedChannel connect(List<HostAddress.Tcp> hosts, String digest, ConnectionThread thread)
+            throws ClusterException, InterruptedException {
+        var verified = new ConcurrentHashMap<HostAddress.Tcp, ManagerTrust>();
+        var choice = ManagerFailover.choose(hosts, Limits.FAILOVER_DELAY, host -> {
+            TcpConnection.probe(host);
+            verified.put(host, verifyRoot(host, digest, fetchRoot(host, thread)));
+            return ManagerFailover.Health.READY;
+        });
+        var trust = Objects.requireNonNull(verified.get(choice.host()));
+        return TcpConnection.open(choice.host(), SslContextBuilder.forClient().trustManager(trust), thread);
     }
 
     /** This connection is not authenticated, so it carries nothing but the public root certificate. */
     private static GetRootCertificateReply fetchRoot(HostAddress.Tcp host, ConnectionThread thread)
-            throws ClusterException, InterruptedException {
+            throws ClusterException {
         var channel = TcpConnection.open(
                 host, SslContextBuilder.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE), thread);
         try {
@@ -115,10 +144,9 @@ public final class TokenLogin {
         }
     }
 
-    private static <T> T call(ManagedChannel channel, Calls.Call<T> call)
-            throws ClusterException, InterruptedException {
+    private static <T> T call(ManagedChannel channel, Calls.Call<T> call) throws ClusterException {
         try {
-            return Calls.withRetries(call);
+            return Calls.once(call);
         } finally {
             channel.shutdownNow();
         }

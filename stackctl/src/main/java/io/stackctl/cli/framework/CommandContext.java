@@ -2,11 +2,14 @@ package io.stackctl.cli.framework;
 
 import io.stackctl.cli.ci.WorkflowCommands;
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.call.ClusterTarget;
+import io.stackctl.cli.client.call.ClusterTarget.Failover;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.template.TerminalText;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,6 +24,23 @@ public record CommandContext(
     /** Connects to a daemon. */
     public interface Connector {
         public ClusterClient connect(HostAddress host) throws ClusterException, InterruptedException;
+
+        default ClusterClient connectTo(ClusterTarget target) throws ClusterException, InterruptedException {
+            return connect(target.host());
+        }
+    }
+
+    /** Connects to real daemons, with failover. */
+    public static final class NetworkConnector implements Connector {
+        @Override
+        public ClusterClient connect(HostAddress host) throws ClusterException, InterruptedException {
+            return ClusterClient.connect(host);
+        }
+
+        @Override
+        public ClusterClient connectTo(ClusterTarget target) throws ClusterException, InterruptedException {
+            return ClusterClient.connectTo(target);
+        }
     }
 
     public static CommandContext ofProcess() {
@@ -28,17 +48,38 @@ public record CommandContext(
                 Terminal.ofProcess(),
                 UserEnvironment.variables(System.getenv()),
                 InstantSource.system(),
-                host -> ClusterClient.connect(host),
+                new NetworkConnector(),
                 new GlobalOptions());
     }
 
     public ClusterClient connect() throws CommandException, ClusterException, InterruptedException {
-        var client = connector.connect(host()).withWaitNotices(this::printNotice);
+        return open(globals.stale ? Failover.IF_UNREACHABLE : Failover.IF_NOT_READY);
+    }
+
+    /** Connects without failover, for a command that changes the daemon's own host. */
+    public ClusterClient connectToHost() throws CommandException, ClusterException, InterruptedException {
+        return open(Failover.NEVER);
+    }
+
+    /** Connects to the specified daemon in any state, and to another manager only if it does not respond. */
+    public ClusterClient connectForStatus() throws CommandException, ClusterException, InterruptedException {
+        return open(Failover.IF_UNREACHABLE);
+    }
+
+    private ClusterClient open(Failover failover) throws CommandException, ClusterException, InterruptedException {
+        var target = new ClusterTarget(
+                hosts(), contextName().map(contexts()::managersFile), failover, environment, this::printNotice);
+        var client = connector.connectTo(target).withWaitNotices(this::printNotice);
         return globals.stale ? client.withStaleReads(this::printNotice) : client;
     }
 
     public HostAddress host() throws CommandException {
-        return globals.address(environment, contexts());
+        return hosts().getFirst();
+    }
+
+    /** Returns the addresses that the user specified, without those that a context has learned. */
+    public List<HostAddress> hosts() throws CommandException {
+        return globals.addresses(environment, contexts());
     }
 
     /** Returns the active context; empty if a host was specified instead. */

@@ -2,6 +2,8 @@ package io.stackctl.cli.framework;
 
 import io.stackctl.cli.client.connection.HostAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -18,7 +20,7 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "ADDRESS",
             description = "Daemon to connect to: unix:///PATH, ssh://[USER@]HOST or tcp://HOST[:2377] (default: "
-                    + "$STACKCTL_HOST, or the context's host)")
+                    + "$STACKCTL_HOST, or the context's host). Separate several managers with commas")
     public String host = "";
 
     @Option(
@@ -51,8 +53,10 @@ public final class GlobalOptions {
     boolean stale;
 
     /** Resolves the daemon's address from the command line, then the environment, then {@code context use}. */
-    HostAddress address(Map<String, String> environment, NamedContexts contexts) throws CommandException {
-        return withCertificate(host(environment, contexts), environment);
+    List<HostAddress> addresses(Map<String, String> environment, NamedContexts contexts) throws CommandException {
+        var hosts = new ArrayList<>(hosts(environment, contexts));
+        hosts.set(0, withCertificate(hosts.getFirst(), environment));
+        return hosts;
     }
 
     /** {@code --certificate} overrides the context's certificate, which overrides the environment variable. */
@@ -70,14 +74,14 @@ public final class GlobalOptions {
         return tcp.certificate().isPresent() || variable.isEmpty() ? tcp : tcp.withCertificate(Path.of(variable));
     }
 
-    private HostAddress host(Map<String, String> environment, NamedContexts contexts) throws CommandException {
+    private List<HostAddress> hosts(Map<String, String> environment, NamedContexts contexts) throws CommandException {
         if (!host.isEmpty() && !context.isEmpty()) {
             throw CommandException.error("conflicting options: cannot specify both --host and --context");
         }
         var name = contextName(environment, contexts);
         return name.isPresent()
-                ? contexts.host(name.get())
-                : parseHost(host.isEmpty() ? environment.getOrDefault(HOST_VARIABLE, "") : host);
+                ? contexts.find(name.get()).hosts()
+                : parseHosts(host.isEmpty() ? environment.getOrDefault(HOST_VARIABLE, "") : host);
     }
 
     /** Returns the context that provides the daemon's address; empty if a host was specified instead. */
@@ -92,6 +96,22 @@ public final class GlobalOptions {
         return environment.getOrDefault(HOST_VARIABLE, "").isEmpty()
                 ? Optional.of(contexts.current())
                 : Optional.empty();
+    }
+
+    /** Parses one address, or a comma-separated list of managers. A socket's path may contain commas. */
+    public static List<HostAddress> parseHosts(String text) throws CommandException {
+        if (!text.startsWith("ssh://") && !text.startsWith("tcp://")) {
+            return List.of(parseHost(text));
+        }
+        var hosts = new ArrayList<HostAddress>();
+        for (var part : text.split(",", -1)) {
+            hosts.add(parseHost(part.isBlank() ? text : part.strip()));
+            if (!hosts.getLast().getClass().equals(hosts.getFirst().getClass())) {
+                throw CommandException.error(
+                        "invalid host list " + text + ": use only ssh:// or only tcp:// addresses");
+            }
+        }
+        return hosts;
     }
 
     public static HostAddress parseHost(String text) throws CommandException {

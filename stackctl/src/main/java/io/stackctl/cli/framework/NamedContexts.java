@@ -1,5 +1,6 @@
 package io.stackctl.cli.framework;
 
+import io.stackctl.cli.client.call.ManagerAddressCache;
 import io.stackctl.cli.client.connection.HostAddress;
 import java.io.IOException;
 import java.io.StringReader;
@@ -10,10 +11,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +28,9 @@ public final class NamedContexts {
     private static final String NAME_PATTERN = "[a-zA-Z0-9][a-zA-Z0-9_.+-]+";
     private static final String SUFFIX = ".properties";
     private static final String CURRENT_FILE = "current";
+    /** All specified hosts, if there are several. Version 1.0.0 reads only {@code host}, which is the first. */
+    private static final String HOSTS = "hosts";
+
     private static final String PENDING = "pending";
 
     private final Path directory;
@@ -34,7 +40,15 @@ public final class NamedContexts {
     }
 
     /** A named connection to a cluster. {@code description} may be empty. */
-    public record NamedContext(String name, String description, HostAddress host) {}
+    public record NamedContext(String name, String description, List<HostAddress> hosts) {
+        public NamedContext(String name, String description, HostAddress host) {
+            this(name, description, List.of(host));
+        }
+
+        public HostAddress host() {
+            return hosts.getFirst();
+        }
+    }
 
     /** Uses {@code STACKCTL_CONFIG} if it is set, otherwise the XDG configuration directory. */
     static NamedContexts of(Map<String, String> environment) {
@@ -60,7 +74,27 @@ public final class NamedContexts {
         var host = HostAddress.parse(properties.getProperty("host", ""))
                 .orElseThrow(() -> CommandException.error(
                         file(name) + " has no valid host: remove the context and create it again"));
-        return new NamedContext(name, properties.getProperty("description", ""), withCertificate(name, host));
+        var hosts = new ArrayList<>(GlobalOptions.parseHosts(properties.getProperty(HOSTS, host.toString())));
+        if (!hosts.getFirst().toString().equals(host.toString())) {
+            throw CommandException.error(file(name) + ": hosts must start with the value of host");
+        }
+        hosts.set(0, withCertificate(name, host));
+        return new NamedContext(name, properties.getProperty("description", ""), List.copyOf(hosts));
+    }
+
+    /** Returns the ID of the cluster that an ssh:// context last reached. */
+    public Optional<String> clusterId(String name) {
+        return new ManagerAddressCache(Optional.of(managersFile(name))).get(ManagerAddressCache.Field.CLUSTER);
+    }
+
+    /** Returns every address that the context tries. */
+    public List<HostAddress> managers(NamedContext context) {
+        return new ManagerAddressCache(Optional.of(managersFile(context.name()))).candidates(context.hosts());
+    }
+
+    /** Makes the context accept the cluster that its host now belongs to. */
+    public void forgetManagers(String name) throws CommandException {
+        delete(managersFile(name));
     }
 
     private Properties read(String name) throws CommandException {
@@ -87,7 +121,7 @@ public final class NamedContexts {
 
     /** Returns all contexts, including {@code default}, sorted by name. */
     public List<NamedContext> all() throws CommandException {
-        var all = new java.util.ArrayList<NamedContext>();
+        var all = new ArrayList<NamedContext>();
         for (var name : names()) {
             all.add(find(name));
         }
@@ -156,11 +190,18 @@ public final class NamedContexts {
         } else if (!(context.host() instanceof HostAddress.Tcp)) {
             delete(certificateFile(context.name()));
         }
-        // The new host may belong to a different cluster.
-        delete(managersFile(context.name()));
+        if (!exists(context.name())
+                || !host(context.name()).toString().equals(context.host().toString())) {
+            // The new host may belong to a different cluster.
+            forgetManagers(context.name());
+        }
         var properties = new Properties();
         properties.setProperty("host", context.host().toString());
         properties.setProperty("description", context.description());
+        if (context.hosts().size() > 1) {
+            properties.setProperty(
+                    HOSTS, context.hosts().stream().map(HostAddress::toString).collect(Collectors.joining(",")));
+        }
         if (pending) {
             properties.setProperty(PENDING, "true");
         }
@@ -228,7 +269,7 @@ public final class NamedContexts {
     }
 
     /** The file that caches the manager addresses last reported by the cluster. */
-    private Path managersFile(String name) {
+    Path managersFile(String name) {
         return directory.resolve("contexts").resolve(name + ".managers");
     }
 

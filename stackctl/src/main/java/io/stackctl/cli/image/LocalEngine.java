@@ -1,5 +1,7 @@
 package io.stackctl.cli.image;
 
+import io.stackctl.cli.client.connection.DockerSsh;
+import io.stackctl.cli.client.connection.Programs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -7,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -35,7 +36,7 @@ public record LocalEngine(Map<String, String> environment) {
         var command = new ArrayList<>(List.of(program()));
         command.addAll(arguments);
         var builder = new ProcessBuilder(command);
-        builder.environment().putAll(environment);
+        builder.environment().putAll(DockerSsh.environment(environment));
         Process process;
         try {
             process = builder.start();
@@ -63,18 +64,18 @@ public record LocalEngine(Map<String, String> environment) {
         }
     }
 
-    /**
-     * Looks up docker on the PATH in {@code environment}, because {@code ProcessBuilder} would search the PATH of this
-     * process instead.
-     */
     public String program() {
-        return Arrays.stream(environment.getOrDefault("PATH", "").split(":"))
-                .filter(directory -> !directory.isEmpty())
-                .map(directory -> Path.of(directory, "docker"))
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst()
-                .map(Path::toString)
-                .orElse("docker");
+        return Programs.find("docker", environment);
+    }
+
+    /** Whether the engine responds. */
+    public boolean isReachable() throws InterruptedException {
+        try {
+            run(List.of("version"), InputStream::readAllBytes);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** Returns the directory for large temporary files. Prefers /var/tmp, because /tmp is often in memory. */

@@ -1,50 +1,58 @@
 package io.stackctl.cli.client.call;
 
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
-import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
-import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.client.connection.Limits;
-import io.stackctl.wire.ManagersHeader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the managers' addresses, as last reported by a manager, in a file. The cache is optional: without it, the CLI
- * contacts the specified manager.
+ * What a context has learned about its cluster. The file has one address or {@code KEY=VALUE} per line. Version 1.0.0
+ * reads the lines of the form {@code HOST:PORT} and ignores the others.
  */
-public final class ManagerAddressCache implements ClientInterceptor {
-    private final Path file;
-    private final AtomicBoolean received = new AtomicBoolean();
+public final class ManagerAddressCache {
+    private static final String TCP = "tcp://";
 
-    public ManagerAddressCache(Path file) {
-        this.file = file;
+    private final Optional<Path> file;
+    private final Map<Field, String> values = new EnumMap<>(Field.class);
+    private List<String> addresses = new ArrayList<>();
+    private List<String> saved;
+
+    /** The names are stored in the file. */
+    public enum Field {
+        /** The cluster's ID. Only for SSH; a client certificate names its cluster. */
+        CLUSTER,
+        /** The ID of the node at the context's own host. Only for SSH. */
+        NODE,
+        /** The fingerprint of the labels from which the addresses were derived. */
+        SOURCE,
+        /** The manager that stands in for the context's host. */
+        FALLBACK,
+        /** When the context's host is tried first again, in seconds since the epoch. */
+        FALLBACK_UNTIL
     }
 
-    /** Returns the specified manager, followed by the cached managers. */
-    public static List<HostAddress.Tcp> candidates(HostAddress.Tcp specified) {
-        var all = new ArrayList<HostAddress.Tcp>();
-        all.add(specified);
-        for (var line : specified.managersFile().map(ManagerAddressCache::lines).orElse(List.of())) {
-            HostAddress.Tcp.parse("tcp://" + line)
-                    .flatMap(found -> found instanceof HostAddress.Tcp tcp ? Optional.of(tcp) : Optional.empty())
-                    .map(found -> specified.withAddress(found.host(), found.port()))
-                    .filter(found -> !all.contains(found))
-                    .ifPresent(all::add);
+    /** Without a readable file, the cache starts empty. */
+    public ManagerAddressCache(Optional<Path> file) {
+        this.file = file;
+        this.saved = file.map(ManagerAddressCache::lines).orElse(List.of());
+        for (var line : saved) {
+            if (!line.contains("=")) {
+                addresses.add(line);
+            }
+            for (var key : Field.values()) {
+                if (line.startsWith(key + "=")) {
+                    values.put(key, line.substring(line.indexOf('=') + 1));
+                }
+            }
         }
-        return all.subList(0, Math.min(all.size(), Limits.MAX_MANAGERS));
     }
 
     private static List<String> lines(Path file) {
@@ -55,39 +63,57 @@ public final class ManagerAddressCache implements ClientInterceptor {
         }
     }
 
-    @Override
-    public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-        return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
-            @Override
-            public void start(Listener<R> listener, Metadata headers) {
-                super.start(
-                        new SimpleForwardingClientCallListener<>(listener) {
-                            @Override
-                            public void onHeaders(Metadata responseHeaders) {
-                                store(responseHeaders.get(ManagersHeader.KEY));
-                                super.onHeaders(responseHeaders);
-                            }
-                        },
-                        headers);
-            }
-        };
+    /** Returns the specified addresses, followed by the cached ones of the same scheme. */
+    public List<HostAddress> candidates(List<HostAddress> specified) {
+        var all = new LinkedHashMap<String, HostAddress>();
+        specified.forEach(host -> all.put(host.toString(), host));
+        for (var line : addresses) {
+            var found = specified.getFirst() instanceof HostAddress.Tcp
+                    ? HostAddress.Tcp.parse(TCP + line)
+                    : HostAddress.Ssh.parse(line);
+            found.ifPresent(host -> all.putIfAbsent(host.toString(), host));
+        }
+        return all.values().stream().limit(Limits.MAX_MANAGER_ADDRESSES).toList();
     }
 
-    private void store(@Nullable String managers) {
-        if (managers == null || managers.isEmpty() || !received.compareAndSet(false, true)) {
+    public Optional<String> get(Field key) {
+        return Optional.ofNullable(values.get(key));
+    }
+
+    /** An empty value removes the key. */
+    void set(Field key, String value) {
+        if (value.isEmpty()) {
+            values.remove(key);
+        } else {
+            values.put(key, value);
+        }
+    }
+
+    void setAddresses(List<HostAddress> managers) {
+        addresses =
+                managers.stream().map(host -> host.toString().replace(TCP, "")).toList();
+    }
+
+    void clear() {
+        addresses = List.of();
+        values.clear();
+    }
+
+    void save() {
+        var lines = new ArrayList<>(addresses);
+        values.forEach((key, value) -> lines.add(key + "=" + value));
+        // If the file has changed meanwhile, the context may have been removed or pointed at another cluster.
+        if (file.isEmpty() || lines.equals(saved) || !lines(file.get()).equals(saved)) {
             return;
         }
-        var lines = List.of(managers.split(","));
-        if (lines.equals(lines(file))) {
-            return;
-        }
+        var path = file.get().toAbsolutePath();
         try {
-            var temporary =
-                    Files.createTempFile(file.toAbsolutePath().resolveSibling("."), file.getFileName() + ".", ".new");
+            var temporary = Files.createTempFile(path.resolveSibling("."), path.getFileName() + ".", ".new");
             Files.write(temporary, lines);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            saved = lines;
         } catch (IOException readOnly) {
-            // Without the cache, the next command contacts the specified manager, as this command did.
+            // The next command starts from the same addresses as this one.
         }
     }
 }

@@ -11,6 +11,7 @@ import io.grpc.MethodDescriptor;
 import io.stackctl.wire.StaleRead;
 import io.stackctl.wire.proto.ControlGrpc;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 public final class StaleReads implements ClientInterceptor {
     private final Consumer<String> notices;
     private final AtomicBoolean reported = new AtomicBoolean();
+    private volatile String manager = "";
 
     public StaleReads(Consumer<String> notices) {
         this.notices = notices;
@@ -48,10 +50,15 @@ public final class StaleReads implements ClientInterceptor {
         };
     }
 
+    /** Returns the node ID of the manager that responded last. */
+    String manager() {
+        return manager;
+    }
+
     private void report(Metadata responseHeaders) {
         var revision = responseHeaders.get(StaleRead.REVISION);
         var age = responseHeaders.get(StaleRead.AGE_MILLIS);
-        var manager = responseHeaders.get(StaleRead.MANAGER);
+        manager = Objects.requireNonNullElse(responseHeaders.get(StaleRead.MANAGER), "");
         if (revision != null && age != null && reported.compareAndSet(false, true)) {
             notices.accept("revision " + revision + " as seen by manager " + manager + "; " + age(age));
         }

@@ -27,7 +27,7 @@ public final class ClassPreloading {
     public static Preload<Boolean> load(HostAddress host) {
         return Preload.begin(() -> {
             ComposeLoader.prepare();
-            if (!(host instanceof HostAddress.Unix)) {
+            if (host instanceof HostAddress.Tcp) {
                 loadNetty();
             }
             return true;

@@ -22,7 +22,8 @@ public record DaemonHint(Path dataDirectory, Path root) {
         return Files.exists(dataDirectory.resolve("node.properties"))
                 ? "This host is still a member of a swarm. Start its daemon with: " + command()
                 : "Start it with \"stackctl swarm init\", or with \"stackctl swarm join\" to add this host to "
-                        + "an existing swarm";
+                        + "an existing swarm. For remote servers, set up a cluster with \"stackctl cluster create\", or "
+                        + "connect to one with \"stackctl context create\" and \"stackctl context use\"";
     }
 
     /** Returns the command that restarts the daemon of a swarm member. */

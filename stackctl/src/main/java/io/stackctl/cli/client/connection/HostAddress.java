@@ -29,7 +29,12 @@ public sealed interface HostAddress {
 
         private static final int MAX_PORT = 65_535;
 
-        static Optional<HostAddress> parse(String text) {
+        /** Returns the destination without the user. */
+        public String host() {
+            return destination.substring(destination.indexOf('@') + 1);
+        }
+
+        public static Optional<HostAddress> parse(String text) {
             var matcher = PATTERN.matcher(text);
             if (!matcher.matches()) {
                 return Optional.empty();

@@ -53,14 +53,32 @@ public final class Limits {
     /** How long to wait for one manager before also trying the next. */
     public static final Duration FAILOVER_DELAY = Duration.ofSeconds(1);
 
-    /** The maximum number of managers to try. */
-    public static final int MAX_MANAGERS = 9;
+    /** The same for the first SSH host, because a login takes many round trips. */
+    public static final Duration SSH_FAILOVER_DELAY = Duration.ofSeconds(3);
+
+    /** How long a manager may take to reach a quorum before another one is preferred. */
+    public static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(2);
+
+    /** How long commands start with the manager that stood in for a context's host. */
+    public static final Duration FALLBACK_PERIOD = Duration.ofMinutes(2);
+
+    /** The maximum number of addresses to try: three for each of nine managers. */
+    public static final int MAX_MANAGER_ADDRESSES = 27;
+
+    /** How long an unused shared SSH connection stays open. */
+    static final Duration SSH_IDLE_TIMEOUT = Duration.ofMinutes(5);
+
+    /** How long a shared SSH connection may take to respond before it is replaced. */
+    static final Duration SSH_REUSE_TIMEOUT = Duration.ofSeconds(4);
+
+    /** The pause after a failed login. {@code ufw limit} blocks the sixth connection within 30 seconds. */
+    static final Duration SSH_LOGIN_INTERVAL = Duration.ofSeconds(8);
 
     /** How long a TCP connection may be idle before a keepalive ping is sent. */
-    static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(30);
+    static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(10);
 
-    /** The timeout for the response to a keepalive ping. */
-    static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(10);
+    /** The timeout for the response to a keepalive ping. A lost host is noticed within {@link #RETRY_TIMEOUT}. */
+    static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(5);
 
     /** The maximum size of a client certificate file, in bytes. */
     static final int MAX_CERTIFICATE_BYTES = 256 << 10;

@@ -1,6 +1,7 @@
 package io.stackctl.cli.client.connection;
 
 import io.stackctl.cli.client.connection.ClusterException.Reason;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,6 +11,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +33,8 @@ public final class SshConnection implements AutoCloseable {
     private static final int NOT_FOUND = 127;
 
     private final List<String> command;
+    private final String name;
+    private final boolean showErrors;
     private final Path directory;
     private final ServerSocketChannel server;
     private final List<Process> processes = new ArrayList<>();
@@ -40,28 +44,24 @@ public final class SshConnection implements AutoCloseable {
     /** An ssh process and its standard output. */
     private record SshProcess(Process process, InputStream output) {}
 
-    private SshConnection(List<String> command, Path directory, ServerSocketChannel server) {
+    private SshConnection(
+            List<String> command, String name, boolean showErrors, Path directory, ServerSocketChannel server) {
+        this.name = name;
+        this.showErrors = showErrors;
         this.command = command;
         this.directory = directory;
         this.server = server;
         this.first = Optional.empty();
     }
 
-    /** Returns the ssh command line whose stdin and stdout form the connection to the remote daemon. */
-    public static List<String> command(String program, HostAddress.Ssh host) {
-        var arguments = new ArrayList<>(
-                List.of(program, "-o", "ConnectTimeout=" + Limits.SSH_CONNECT_TIMEOUT.toSeconds(), "-T"));
-        host.port().ifPresent(port -> arguments.addAll(List.of("-p", port.toString())));
-        arguments.addAll(List.of("--", host.destination(), "stackctl", "dial-stdio"));
-        return arguments;
-    }
-
     /**
      * Opens the first connection.
      *
-     * @throws ClusterException if ssh fails to connect; its own error output is already on stderr
+     * @param name how errors refer to the connection
+     * @param showErrors whether ssh's messages go to stderr, instead of into the exception
      */
-    public static SshConnection open(List<String> command) throws ClusterException, InterruptedException {
+    static SshConnection open(List<String> command, String name, boolean showErrors)
+            throws ClusterException, InterruptedException {
         try {
             var directory = Files.createTempDirectory("stackctl-ssh");
             var socket = directory.resolve("socket");
@@ -71,7 +71,7 @@ public final class SshConnection implements AutoCloseable {
             socket.toFile().deleteOnExit();
             var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
             server.bind(UnixDomainSocketAddress.of(socket));
-            var connection = new SshConnection(command, directory, server);
+            var connection = new SshConnection(command, name, showErrors, directory, server);
             try {
                 connection.first = Optional.of(connection.startSsh());
             } catch (ClusterException | InterruptedException | IOException failed) {
@@ -91,9 +91,7 @@ public final class SshConnection implements AutoCloseable {
     }
 
     private SshProcess startSsh() throws ClusterException, IOException, InterruptedException {
-        var process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        var process = new ProcessBuilder(command).start();
         synchronized (this) {
             processes.add(process);
         }
@@ -107,6 +105,8 @@ public final class SshConnection implements AutoCloseable {
 
     private SshProcess awaitDaemon(Process process) throws ClusterException, IOException, InterruptedException {
         var output = new PushbackInputStream(process.getInputStream(), ServerPreface.HEADER_BYTES);
+        var errors = new ByteArrayOutputStream();
+        var errorReader = Thread.ofPlatform().daemon().name("ssh-errors").start(() -> readErrors(process, errors));
         var received = new CompletableFuture<ServerPreface>();
         Thread.ofVirtual().name("ssh-preface").start(() -> received.complete(ServerPreface.find(output)));
         var preface = await(received, process);
@@ -118,6 +118,10 @@ public final class SshConnection implements AutoCloseable {
         }
         if (preface.outcome() == ServerPreface.Outcome.CLOSED) {
             process.waitFor(1, TimeUnit.SECONDS);
+            var _ = errorReader.join(Limits.CLOSE_TIMEOUT);
+            var printed = (preface.skipped() + "\n" + errors.toString(StandardCharsets.UTF_8))
+                    .replace("\r", "")
+                    .strip();
             if (!process.isAlive() && process.exitValue() == NOT_FOUND) {
                 throw new ClusterException(
                         Reason.UNREACHABLE,
@@ -128,11 +132,28 @@ public final class SshConnection implements AutoCloseable {
             }
             throw new ClusterException(
                     Reason.UNREACHABLE,
-                    String.join(" ", command) + " did not reach a daemon"
+                    name + " did not reach a daemon"
                             + (process.isAlive() ? "" : ": it exited with code " + process.exitValue())
-                            + (preface.skipped().isEmpty() ? "" : "; it printed: " + preface.skipped()));
+                            + (printed.isEmpty() ? "" : "; it printed: " + printed));
         }
         return new SshProcess(process, output);
+    }
+
+    /** ssh does not inherit stderr, because its master would keep the user's pipeline open. */
+    private void readErrors(Process process, ByteArrayOutputStream errors) {
+        var bytes = new byte[Limits.COPY_BUFFER_BYTES];
+        var stream = process.getErrorStream();
+        try {
+            for (int count = stream.read(bytes); count >= 0; count = stream.read(bytes)) {
+                if (showErrors) {
+                    System.err.write(bytes, 0, count);
+                } else if (errors.size() < Limits.MAX_SSH_TEXT_BYTES) {
+                    errors.write(bytes, 0, count);
+                }
+            }
+        } catch (IOException _) {
+            // ssh was stopped.
+        }
     }
 
     private static ServerPreface await(CompletableFuture<ServerPreface> received, Process process)

@@ -10,10 +10,12 @@ import io.stackctl.cli.client.connection.ClusterException.Reason;
 import io.stackctl.wire.MetadataLimit;
 import io.stackctl.wire.ReaderFormat;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.channels.SocketChannel;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -34,12 +36,26 @@ public final class TcpConnection {
      * @throws ClusterException with troubleshooting hints, if nothing is listening
      */
     public static void probe(HostAddress.Tcp host) throws ClusterException {
-        try (var socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(host.host(), host.port()), (int) Limits.TCP_CONNECT_TIMEOUT.toMillis());
+        // Unlike a plain socket, a channel's socket can be interrupted.
+        try (var channel = SocketChannel.open()) {
+            var address = new InetSocketAddress(InetAddress.getByName(host.host()), host.port());
+            channel.socket().connect(address, (int) Limits.TCP_CONNECT_TIMEOUT.toMillis());
         } catch (IOException failure) {
             throw new ClusterException(Reason.UNREACHABLE, "cannot connect to " + host + ": " + explain(failure));
         }
+    }
+
+    /** Reads the host's client certificate, which must be valid. */
+    public static ClientCertificate certificate(HostAddress.Tcp host) throws ClusterException {
+        var file = host.certificate()
+                .orElseThrow(
+                        () -> new ClusterException(
+                                Reason.REFUSED,
+                                host + " requires a client certificate: specify its file with --certificate or "
+                                        + "$STACKCTL_CERTIFICATE. An operator can create one with: stackctl swarm client create"));
+        var certificate = ClientCertificate.read(file);
+        certificate.checkNotExpired(file.toString(), Instant.now());
+        return certificate;
     }
 
     private static String explain(IOException failure) {

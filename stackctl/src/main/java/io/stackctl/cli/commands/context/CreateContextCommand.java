@@ -50,7 +50,8 @@ public final class CreateContextCommand implements Callable<Integer> {
             throw CommandException.error(
                     "specify the context's host: --host ssh://[USER@]HOST, tcp://HOST or unix:///PATH");
         }
-        var host = GlobalOptions.parseHost(context.globals().host);
+        var hosts = GlobalOptions.parseHosts(context.globals().host);
+        var host = hosts.getFirst();
         context.contexts().checkAvailable(name);
         certificate.check(context, Optional.of(host));
         var pem = certificate.obtainPem(context, name);
@@ -59,7 +60,7 @@ public final class CreateContextCommand implements Callable<Integer> {
                     "a tcp:// host needs a client certificate: request one from a manager with --certificate-from "
                             + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
         }
-        context.contexts().create(new NamedContexts.NamedContext(name, description, host), pem);
+        context.contexts().create(new NamedContexts.NamedContext(name, description, hosts), pem);
         context.printLine(name);
         context.printNotice("Successfully created context \"" + name + "\"");
         return ExitCode.SUCCESS.number();

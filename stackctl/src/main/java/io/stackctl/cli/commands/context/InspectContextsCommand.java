@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.context;
 
+import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.InspectOptions;
@@ -48,13 +49,18 @@ public final class InspectContextsCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private static String pretty(NamedContexts.NamedContext namedContext, String current) {
+    private String pretty(NamedContexts.NamedContext namedContext, String current) {
         var certificate = Certificates.describe(namedContext, current).certificate();
+        var fallbacks = context.contexts().managers(namedContext).stream()
+                .skip(1)
+                .map(HostAddress::toString)
+                .toList();
         return "Name: " + namedContext.name() + "\nDescription: " + namedContext.description() + "\nEndpoint: "
                 + namedContext.host() + "\n"
                 + certificate
                         .map(clientCertificate -> "Client certificate: " + clientCertificate.id() + "\n Swarm: "
                                 + clientCertificate.cluster() + "\n Expires: " + clientCertificate.expires() + "\n")
-                        .orElse("");
+                        .orElse("")
+                + (fallbacks.isEmpty() ? "" : "Fails over to: " + String.join(", ", fallbacks) + "\n");
     }
 }

@@ -51,14 +51,15 @@ public final class UpdateContextCommand implements Callable<Integer> {
         var contexts = context.contexts();
         var before = contexts.find(name);
         var hostOption = context.globals().host;
-        var host = hostOption.isEmpty() ? before.host() : GlobalOptions.parseHost(hostOption);
+        var hosts = hostOption.isEmpty() ? before.hosts() : GlobalOptions.parseHosts(hostOption);
+        var host = hosts.getFirst();
         certificate.check(context, Optional.of(host));
         if (renew
                 && (certificate.hasIssuerAddress()
                         || !context.globals().certificate.isEmpty())) {
             throw CommandException.error("--renew cannot be combined with --certificate or --certificate-from");
         }
-        var after = new NamedContext(name, description.orElse(before.description()), host);
+        var after = new NamedContext(name, description.orElse(before.description()), hosts);
         if (renew) {
             new ContextRenewal(context).run(before, after, certificate.lifetime());
         } else {
@@ -69,6 +70,9 @@ public final class UpdateContextCommand implements Callable<Integer> {
                                 + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
             }
             contexts.replace(after, pem);
+        }
+        if (!hostOption.isEmpty()) {
+            contexts.forgetManagers(name);
         }
         context.printLine(name);
         context.printNotice("Successfully updated context \"" + name + "\"");

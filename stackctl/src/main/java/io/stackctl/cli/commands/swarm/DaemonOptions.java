@@ -41,7 +41,7 @@ final class DaemonOptions {
     private Optional<ClusterClient> connectIfRunning(CommandContext context)
             throws CommandException, ClusterException, InterruptedException {
         try {
-            var client = context.connect();
+            var client = context.connectToHost();
             if (!dataDirectory.isEmpty() || !engine.isEmpty()) {
                 context.printNotice("the daemon is already running; --data-dir and --docker-host are ignored");
             }

@@ -36,7 +36,7 @@ public final class LeaveClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (var client = context.connect();
+        try (var client = context.connectToHost();
                 var _ = new PeriodicNotice(
                         context,
                         Limits.LEAVE_NOTICE_DELAY,

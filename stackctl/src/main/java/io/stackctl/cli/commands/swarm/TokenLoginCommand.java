@@ -64,7 +64,10 @@ public final class TokenLoginCommand implements Callable<Integer> {
         // The file is opened first, so that a token is not spent on a certificate that cannot be saved.
         try (var newFile = AtomicNewFile.create(file)) {
             var issued = TokenLogin.exchange(
-                    host, expected, JobTokens.obtain(context.environment(), TrustRule.audience(expected)), rule);
+                    context.hosts().stream().map(HostAddress.Tcp.class::cast).toList(),
+                    expected,
+                    JobTokens.obtain(context.environment(), TrustRule.audience(expected)),
+                    rule);
             newFile.output().write(issued.text().getBytes(StandardCharsets.UTF_8));
             newFile.commit();
             var client = issued.client();

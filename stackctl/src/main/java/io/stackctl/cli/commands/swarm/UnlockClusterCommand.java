@@ -36,7 +36,7 @@ public final class UnlockClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (var client = context.connect()) {
+        try (var client = context.connectToHost()) {
             // Check first, to avoid prompting for a key that is not needed.
             var status = client.status();
             if (!status.locked()) {

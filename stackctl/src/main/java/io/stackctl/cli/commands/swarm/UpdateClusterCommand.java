@@ -143,7 +143,7 @@ public final class UpdateClusterCommand implements Callable<Integer> {
                     "--advertise-addr, --listen-addr, --data-path-addr, --manager-addr and --published-ports "
                             + "apply only to this node: pass swarm-wide options in a separate command");
         }
-        try (var client = context.connect()) {
+        try (var client = context.connectToHost()) {
             var address = client.swarm().updateLocalNode(localNode.toRequest());
             if (!localNode.publishedPortMode().isEmpty()) {
                 context.printLine("This node now routes published ports with " + localNode.publishedPortMode() + ".");

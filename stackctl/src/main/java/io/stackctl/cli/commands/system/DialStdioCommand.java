@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.system;
 
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.client.connection.UnixConnection;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -11,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -36,11 +38,14 @@ public final class DialStdioCommand implements Callable<Integer> {
         if (!(context.host() instanceof HostAddress.Unix(var socket))) {
             throw CommandException.error("dial-stdio can only connect to the local daemon through its Unix socket");
         }
+        UnixConnection.probe(new HostAddress.Unix(socket));
         try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             var in = context.terminal().in();
             var out = context.terminal().out();
             Thread.ofPlatform().daemon().name("to-daemon").start(() -> forwardStdin(in, channel));
             copy(Channels.newInputStream(channel), out);
+        } catch (ClosedChannelException _) {
+            // The caller closed stdin, which is how every connection ends.
         } catch (IOException failure) {
             throw CommandException.error(
                     "cannot connect to the stackctl daemon at " + context.host() + ": " + FileErrors.reason(failure));

@@ -40,7 +40,7 @@ public final class InfoCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         format.format = format.format.isEmpty() ? shortFormat : format.format;
         Output output = format.output();
-        try (var client = context.connect()) {
+        try (var client = context.connectForStatus()) {
             context.print(print(client.status(), output));
         }
         return ExitCode.SUCCESS.number();

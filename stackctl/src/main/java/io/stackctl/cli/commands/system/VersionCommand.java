@@ -77,7 +77,7 @@ public final class VersionCommand implements Callable<Integer> {
 
     /** Returns empty if the daemon is unreachable, so that the CLI's version is still printed. */
     private Optional<DaemonStatus> daemon() throws CommandException, InterruptedException {
-        try (var client = context.connect()) {
+        try (var client = context.connectForStatus()) {
             return Optional.of(client.status());
         } catch (ClusterException unreachable) {
             context.printNotice(String.valueOf(unreachable.getMessage()));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.ClusterException.Reason;
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.client.connection.Limits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +24,7 @@ class ManagerFailoverTest {
     }
 
     /** Hosts named "gone..." never respond, "off..." refuse the connection, and "m..." are reachable. */
-    private static void probe(HostAddress.Tcp host) throws ClusterException {
+    private static ManagerFailover.Health probe(HostAddress.Tcp host) throws ClusterException {
         if (host.host().startsWith("gone")) {
             try {
                 new CountDownLatch(1).await();
@@ -34,11 +35,21 @@ class ManagerFailoverTest {
         if (!host.host().startsWith("m")) {
             throw new ClusterException(Reason.UNREACHABLE, "cannot connect to " + host.host());
         }
+        return host.host().startsWith("minority") ? ManagerFailover.Health.NO_QUORUM : ManagerFailover.Health.READY;
     }
 
     private static HostAddress.Tcp first(String... names) throws Exception {
-        return ManagerFailover.firstReachable(
-                List.of(names).stream().map(ManagerFailoverTest::host).toList(), ManagerFailoverTest::probe);
+        return ManagerFailover.choose(
+                        List.of(names).stream().map(ManagerFailoverTest::host).toList(),
+                        Limits.FAILOVER_DELAY,
+                        ManagerFailoverTest::probe)
+                .host();
+    }
+
+    @Test
+    void aManagerWithoutAQuorumIsUsedOnlyIfNoOtherResponds() throws Exception {
+        assertThat(first("minority1", "m2")).isEqualTo(host("m2"));
+        assertThat(first("off1", "minority2", "gone3")).isEqualTo(host("minority2"));
     }
 
     @Test
@@ -56,10 +67,11 @@ class ManagerFailoverTest {
     void theNamedOneIsTriedFirstThenThoseThatTheClusterNamed() throws Exception {
         var file = directory.resolve("prod.managers");
         var named = new HostAddress.Tcp("m1", 2377, Optional.empty(), Optional.of(file));
-        assertThat(ManagerAddressCache.candidates(named)).containsExactly(named);
+        assertThat(new ManagerAddressCache(Optional.of(file)).candidates(List.of(named)))
+                .containsExactly(named);
         Files.writeString(file, "m1:2377\n192.0.2.2:2377\n[2001:db8::3]:2378\nnonsense:x\n");
-        assertThat(ManagerAddressCache.candidates(named))
-                .extracting(HostAddress.Tcp::toString)
+        assertThat(new ManagerAddressCache(Optional.of(file)).candidates(List.of(named)))
+                .extracting(HostAddress::toString)
                 .containsExactly("tcp://m1:2377", "tcp://192.0.2.2:2377", "tcp://[2001:db8::3]:2378");
     }
 }

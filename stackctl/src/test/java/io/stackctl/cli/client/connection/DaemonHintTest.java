@@ -18,7 +18,7 @@ class DaemonHintTest {
 
     @Test
     void aHostWithoutASwarmCanCreateOneOrJoinOne() {
-        assertThat(hint().text()).contains("stackctl swarm init", "stackctl swarm join");
+        assertThat(hint().text()).contains("stackctl swarm init", "stackctl swarm join", "stackctl cluster create");
     }
 
     @Test

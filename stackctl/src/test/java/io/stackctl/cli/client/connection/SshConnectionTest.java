@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,10 @@ class SshConnectionTest {
         return List.of("/bin/sh", "-c", script);
     }
 
+    private static SshConnection open(List<String> command) throws Exception {
+        return SshConnection.open(command, "ssh", /* showErrors= */ false);
+    }
+
     private static String talk(SshConnection connection, String words) throws Exception {
         try (var channel = SocketChannel.open(
                 UnixDomainSocketAddress.of(connection.socket().socket()))) {
@@ -41,7 +46,7 @@ class SshConnectionTest {
 
     @Test
     void bytesGoInBothDirectionsAndEachConnectionHasAnSshOfItsOwn() throws Exception {
-        try (var connection = SshConnection.open(shell(SEND_SETTINGS + "echo hello; read line; echo \"$line back\""))) {
+        try (var connection = open(shell(SEND_SETTINGS + "echo hello; read line; echo \"$line back\""))) {
             assertThat(talk(connection, "first\n")).isEqualTo(SETTINGS + "hello\nfirst back\n");
             assertThat(talk(connection, "second\n")).isEqualTo(SETTINGS + "hello\nsecond back\n");
         }
@@ -49,7 +54,7 @@ class SshConnectionTest {
 
     @Test
     void aConnectionThatHasEndedIsForgotten() throws Exception {
-        try (var connection = SshConnection.open(shell(SEND_SETTINGS + "echo hello; read line; echo \"$line back\""))) {
+        try (var connection = open(shell(SEND_SETTINGS + "echo hello; read line; echo \"$line back\""))) {
             for (int round = 0; round < 5; round++) {
                 assertThat(talk(connection, "again\n")).isEqualTo(SETTINGS + "hello\nagain back\n");
             }
@@ -63,7 +68,7 @@ class SshConnectionTest {
 
     @Test
     void anSshThatEndsSilentlyIsReportedWithItsExitCode() {
-        assertThatThrownBy(() -> SshConnection.open(shell("exit 255")))
+        assertThatThrownBy(() -> open(shell("exit 255")))
                 .isInstanceOf(ClusterException.class)
                 .hasMessageContaining("did not reach a daemon")
                 .hasMessageContaining("255")
@@ -74,21 +79,21 @@ class SshConnectionTest {
     /** The remote shell that ssh starts fails in the same way. */
     @Test
     void aHostWhoseShellFindsNoCliIsReportedAsSuch() {
-        assertThatThrownBy(() -> SshConnection.open(shell("no-such-stackctl dial-stdio")))
+        assertThatThrownBy(() -> open(shell("no-such-stackctl dial-stdio")))
                 .hasMessageContaining("stackctl was not found on the remote host")
                 .hasMessageContaining("/usr/local/bin/stackctl");
     }
 
     @Test
     void aProgramThatIsNotThereIsReported() {
-        assertThatThrownBy(() -> SshConnection.open(List.of("/no/such/ssh")))
+        assertThatThrownBy(() -> open(List.of("/no/such/ssh")))
                 .hasMessageContaining("cannot use ssh: ")
                 .hasMessageContaining("/no/such/ssh");
     }
 
     @Test
     void nothingIsLeftWhenItIsClosed() throws Exception {
-        var connection = SshConnection.open(shell(SEND_SETTINGS + "echo hello; cat"));
+        var connection = open(shell(SEND_SETTINGS + "echo hello; cat"));
         var socket = connection.socket().socket();
         assertThat(socket).exists();
         connection.close();
@@ -96,26 +101,26 @@ class SshConnectionTest {
     }
 
     @Test
-    void theCommandLineEndsItsOptionsBeforeTheHost() {
+    void theCommandLineEndsItsOptionsBeforeTheHost() throws Exception {
         var host = new HostAddress.Ssh("root@manager1", Optional.of(2222));
-        assertThat(SshConnection.command("ssh", host))
+        assertThat(SshLogin.of("/no/such/ssh", host, Map.of()).command("stackctl dial-stdio"))
                 .containsExactly(
-                        "ssh",
-                        "-o",
-                        "ConnectTimeout=10",
+                        "/no/such/ssh",
+                        "-oConnectTimeout=10",
+                        "-oServerAliveInterval=5",
+                        "-oServerAliveCountMax=2",
                         "-T",
                         "-p",
                         "2222",
                         "--",
                         "root@manager1",
-                        "stackctl",
-                        "dial-stdio");
+                        "stackctl dial-stdio");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"echo Welcome to production", "printf '\\033[0m\\377\\0\\0'", "seq 5000"})
     void textFromAShellProfileIsSkippedOnEveryConnection(String profile) throws Exception {
-        try (var connection = SshConnection.open(shell(profile + "; " + SEND_SETTINGS + "head -n 1"))) {
+        try (var connection = open(shell(profile + "; " + SEND_SETTINGS + "head -n 1"))) {
             assertThat(talk(connection, "first\n")).isEqualTo(SETTINGS + "first\n");
             assertThat(talk(connection, "again\n")).isEqualTo(SETTINGS + "again\n");
         }
@@ -123,13 +128,12 @@ class SshConnectionTest {
 
     @Test
     void endlessTextIsRefused() {
-        assertThatThrownBy(() -> SshConnection.open(shell("yes")).close())
-                .hasMessageContainingAll("64 KiB", "shell profile");
+        assertThatThrownBy(() -> open(shell("yes")).close()).hasMessageContainingAll("64 KiB", "shell profile");
     }
 
     @Test
     void textInPlaceOfADaemonIsShown() {
-        assertThatThrownBy(() -> SshConnection.open(shell("printf 'Please login as %s' ubuntu; exit 142"))
+        assertThatThrownBy(() -> open(shell("printf 'Please login as %s' ubuntu; exit 142"))
                         .close())
                 .hasMessageContainingAll("did not reach a daemon", "Please login as ubuntu");
     }
