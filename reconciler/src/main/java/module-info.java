@@ -34,6 +34,10 @@ module io.stackctl.reconciler {
             io.stackctl.compose;
     exports io.stackctl.spec.project to
             io.stackctl.compose;
+    exports io.stackctl.spec.standby to
+            io.stackctl.compose;
+    exports io.stackctl.spec.standby.rules to
+            io.stackctl.compose;
     exports io.stackctl.text to
             io.stackctl.compose;
 }

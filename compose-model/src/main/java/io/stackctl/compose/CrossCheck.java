@@ -52,6 +52,7 @@ final class CrossCheck {
             file.networks().values().forEach(this::checkSubnets);
             new DependencyCheck(file, diagnostics).check();
             BackupExtension.check(file, diagnostics);
+            StandbyExtension.check(file, diagnostics);
         }
         checkContents("secret", file.deployedSecrets(), Limits.SECRET_BYTES);
         checkContents("config", file.configs(), Limits.CONFIG_BYTES);

@@ -32,12 +32,17 @@ final class ObjectMerger {
     /** @param section the section name, such as {@code volumes} */
     Yaml.Mapping merge(String section, String key, Yaml.Mapping base, Yaml.Mapping override) {
         Yaml.Mapping merged = mergeDefinition(section, key, base, override);
-        // A backup policy is replaced as a whole, even by `false`, and is kept when the volume becomes external.
-        return override.get(BackupExtension.KEY)
-                .or(() -> base.get(BackupExtension.KEY))
-                .filter(_ -> section.equals("volumes"))
-                .map(policy -> merged.with(BackupExtension.KEY, policy))
-                .orElse(merged);
+        if (!section.equals("volumes")) {
+            return merged;
+        }
+        // A policy is replaced as a whole, even by `false`, and is kept when the volume becomes external.
+        for (String extension : List.of(BackupExtension.KEY, StandbyExtension.KEY)) {
+            Optional<Yaml> policy = override.get(extension).or(() -> base.get(extension));
+            if (policy.isPresent()) {
+                merged = merged.with(extension, policy.get());
+            }
+        }
+        return merged;
     }
 
     private Yaml.Mapping mergeDefinition(String section, String key, Yaml.Mapping base, Yaml.Mapping override) {

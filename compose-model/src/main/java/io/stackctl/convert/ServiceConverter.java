@@ -5,6 +5,7 @@ import io.stackctl.compose.Cpus;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.compose.PlatformName;
 import io.stackctl.compose.Reading;
+import io.stackctl.compose.StandbyExtension;
 import io.stackctl.compose.model.Access;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Deploy;
@@ -110,6 +111,7 @@ final class ServiceConverter {
         service.image().ifPresent(image -> labels.putIfAbsent(StackScope.IMAGE_LABEL, image.value()));
         if (reading != Reading.DOCKER_STACK) {
             addBackups(service, labels);
+            labels.putAll(StandbyExtension.labels(file, service));
         }
         return labels;
     }

@@ -128,7 +128,10 @@ final class ServiceExport {
         if (!spec.pace().progressDeadline().equals(Defaults.PROGRESS_DEADLINE)) {
             body.put("x-progress-deadline", GoDurations.print(spec.pace().progressDeadline()));
         }
-        spec.pace().lease().ifPresent(lease -> body.put("x-lease", GoDurations.print(lease.time())));
+        // A job cannot have x-lease. Its lease comes from a standby's label, which is exported.
+        if (!spec.mode().job()) {
+            spec.pace().lease().ifPresent(lease -> body.put("x-lease", GoDurations.print(lease.time())));
+        }
         JsonFields.texts(body, "x-pre-deploy", spec.preDeploy());
         spec.schedule()
                 .ifPresent(schedule -> body.putObject("x-schedule")

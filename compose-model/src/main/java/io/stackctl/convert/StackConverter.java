@@ -13,6 +13,7 @@ import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.standby.rules.StandbyLeases;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -84,6 +85,8 @@ public final class StackConverter {
                 external(file.deployedSecrets()),
                 external(file.configs()));
         if (reading != Reading.DOCKER_STACK) {
+            stack = StandbyLeases.apply(stack);
+            StandbyCheck.check(stack, file, diagnostics);
             LimitCheck.check(stack, file, diagnostics);
         }
         if (diagnostics.hasErrors()) {

@@ -3,15 +3,20 @@ package io.stackctl.event;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Lag;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Quarantine;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.Workload;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.event.ClusterEvent.Kind;
+import io.stackctl.standby.StandbyText;
+import io.stackctl.volume.VolumeUsers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +109,7 @@ public final class ClusterEvents {
             case Change.PutQuarantine(var quarantine) -> quarantine(quarantine.workload());
             case Change.RemoveQuarantine(var workload) -> quarantine(workload);
             case Change.NoteUse(var task, var use, var user) -> TaskEvents.recordAccess(this, task, use, user);
+            case Change.PutVolume(var volume) -> failover(volume);
             case Change.PutSettings _,
                     Change.PutTrust _,
                     Change.PutSpec _,
@@ -111,7 +117,6 @@ public final class ClusterEvents {
                     Change.RemoveTask _,
                     Change.PutLogins _,
                     Change.RemoveLogins _,
-                    Change.PutVolume _,
                     Change.RemoveVolume _,
                     Change.PutImage _,
                     Change.RemoveImage _,
@@ -188,6 +193,29 @@ public final class ClusterEvents {
             case Workload.OfService(var id) ->
                 add(Kind.SERVICE, action, id.value(), name, new Scope("", name, ""), message);
         }
+    }
+
+    /** An event of the volume's services, because released clients reject an unknown type of object. */
+    private void failover(LocalVolume volume) {
+        Optional<StandbyState.Failover> failover = lastFailover(volume);
+        if (failover.isEmpty()
+                || failover.equals(before.volumes().get(volume.name()).flatMap(ClusterEvents::lastFailover))
+                || !isFirstVisit("volume", volume.name())) {
+            return;
+        }
+        List<String> users = VolumeUsers.of(after).names(volume.name());
+        String node = hostname(after, Optional.of(new NodeId(failover.get().to())));
+        String message = StandbyText.failover(after, volume.name(), failover.get());
+        for (Service service : after.services()) {
+            if (!service.removing() && users.contains(service.name())) {
+                var scope = new Scope(OwningStack.of(after, service), service.name(), node);
+                add(Kind.SERVICE, "failover", service.id().value(), service.name(), scope, message);
+            }
+        }
+    }
+
+    private static Optional<StandbyState.Failover> lastFailover(LocalVolume volume) {
+        return volume.standby().flatMap(StandbyState::lastFailover);
     }
 
     private void stack(StackId id) {

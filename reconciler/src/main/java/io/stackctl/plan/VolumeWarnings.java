@@ -11,6 +11,7 @@ import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.storage.SharedStorage;
 import io.stackctl.volume.VolumeMount;
 import java.util.ArrayList;
@@ -157,7 +158,10 @@ final class VolumeWarnings {
                 .distinct()
                 .toList();
         boolean movable = planned.spec().mode() instanceof Mode.Replicated(int replicas) && replicas > 0;
-        if (volumes.isEmpty() || !movable || after.settings().waitsForVolumes()) {
+        if (volumes.isEmpty()
+                || !movable
+                || after.settings().waitsForVolumes()
+                || StandbyPolicy.isDeclaredIn(planned.spec().labels())) {
             return Optional.empty();
         }
         var nodes = after.nodes()

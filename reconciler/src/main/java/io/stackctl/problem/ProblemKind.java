@@ -17,6 +17,8 @@ public enum ProblemKind {
     VOLUME_WAIT(Category.WORKLOAD, 9),
     VOLUME_CONFLICT(Category.VOLUME, 9),
     RESTORE_STALLED(Category.VOLUME, 9),
+    STANDBY(Category.VOLUME, 9),
+    VOLUME_FAILOVER(Category.VOLUME, 9),
     BACKUP(Category.BACKUP, 8),
     BACKUP_UNCOVERED(Category.BACKUP, 9),
     INTERNAL_ERROR(Category.CLUSTER, 9),

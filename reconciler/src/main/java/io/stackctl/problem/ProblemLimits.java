@@ -16,6 +16,9 @@ public final class ProblemLimits {
     /** The same during a rollout, for a task that is pulling its image, starting, or waiting for a dependency. */
     static final Duration ROLLOUT_GRACE = Duration.ofMinutes(5);
 
+    /** How long a failover to a standby is listed, unless the old copy is removed earlier. */
+    static final Duration FAILOVER_NOTICE = Duration.ofHours(1);
+
     static final int MAX_MESSAGE_LENGTH = 500;
     static final int MAX_SUBJECT_LENGTH = 100;
 

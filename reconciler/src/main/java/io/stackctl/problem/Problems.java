@@ -39,6 +39,7 @@ public final class Problems {
     public static Problems of(ClusterState state, Instant now, Instant wallTime, HealthyServices cache) {
         Problems found = ofListedObjects(state, now, wallTime, cache);
         VolumeProblems.find(state, found);
+        StandbyProblems.find(state, now, found);
         BackupProblems.findUncovered(state, found);
         return found;
     }

@@ -66,6 +66,8 @@ final class Evacuator implements Stage {
         }
         if (node.isEmpty()) {
             orphan(draft, task, "its node was removed from the cluster");
+        } else if (node.get().status().state() == Node.State.DOWN && VolumeTransfers.isUnrepeatableRun(draft, task)) {
+            orphan(draft, task, "its volume is failing over to another node");
         } else if (!task.shouldRun() && node.get().status().state() == Node.State.DOWN) {
             var deadline = node.get().updatedAt().plus(Limits.DOWN_NODE_AGE);
             if (draft.now().isBefore(deadline)) {

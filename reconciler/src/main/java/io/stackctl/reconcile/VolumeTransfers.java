@@ -3,7 +3,6 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.LocalVolume;
-import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.ServiceSpec;
@@ -25,7 +24,7 @@ final class VolumeTransfers implements Stage {
         }
         for (var service : draft.services()) {
             if (!service.removing() && !draft.state().volumes().isEmpty()) {
-                endUnrepeatableRuns(draft, service);
+                stopUnrepeatableRuns(draft, service);
                 // The replacement waits without a node until the transfer has ended, and is then placed with the data.
                 draft.slotIndex(service)
                         .places()
@@ -38,30 +37,23 @@ final class VolumeTransfers implements Stage {
         }
     }
 
-    /** A promotion cannot wait for a job as a move does, and must not run it a second time. */
-    private static void endUnrepeatableRuns(TickDraft draft, Service service) {
+    /** The {@link Evacuator} ends those on a lost node. */
+    private static void stopUnrepeatableRuns(TickDraft draft, Service service) {
         if (!VolumeMount.isOneOff(draft.spec(service))) {
             return;
         }
         for (Task task : draft.state().tasks().of(service.id())) {
-            if (!task.alive()
-                    || !task.occupiesSlot()
-                    || !usesVolumeInTransfer(draft, task)
-                    || !isUnrepeatableRun(draft, task)) {
-                continue;
-            }
-            if (!draft.isLost(task.node())) {
+            if (task.alive() && task.occupiesSlot() && !draft.isLost(task.node()) && isUnrepeatableRun(draft, task)) {
                 draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
-            } else if (!Leases.holdsLeaseOnLostNode(draft, task)) {
-                draft.put(task.reporting(
-                        task.status().moved(Phase.ORPHANED, draft.now(), "its volume failed over to another node")));
             }
         }
     }
 
-    private static boolean isUnrepeatableRun(TickDraft draft, Task task) {
+    /** Whether a promotion ends the task without a replacement. Unlike a move, it cannot wait for a job to finish. */
+    static boolean isUnrepeatableRun(TickDraft draft, Task task) {
         ServiceSpec spec = draft.spec(task);
         return VolumeMount.isOneOff(spec)
+                && usesVolumeInTransfer(draft, task)
                 && !Retry.canReschedule(spec.restart(), task)
                 && VolumeMount.of(spec, task.slot()).stream()
                         .flatMap(mount -> draft.state().volumes().get(mount.name()).stream())

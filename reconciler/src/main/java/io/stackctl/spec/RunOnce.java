@@ -1,5 +1,6 @@
 package io.stackctl.spec;
 
+import io.stackctl.spec.standby.StandbyPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,9 +61,16 @@ public final class RunOnce {
                 networks,
                 List.of(),
                 EndpointMode.DNSRR,
-                defaults.pace(),
+                new Pace(defaults.pace().drain(), defaults.pace().progressDeadline(), standbyLease(service)),
                 Optional.empty(),
                 0);
+    }
+
+    /** The task writes the service's volumes, so it too must stop before their standby takes over. */
+    private static Optional<Lease> standbyLease(ServiceSpec service) {
+        boolean hasStandby = StandbyPolicy.isDeclaredIn(service.labels())
+                || service.labels().containsKey(StandbyPolicy.WRITER_LABEL);
+        return hasStandby ? service.pace().lease() : Optional.empty();
     }
 
     /** Returns the command with different arguments, and with no terminal or hooks. */

@@ -26,6 +26,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.spec.standby.rules.StandbyLeases;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,6 +161,7 @@ public final class StackInput {
         var spec = binds.stack().orElseThrow();
         if (reading == Reading.PROJECT && deployed.supportsSync()) {
             spec = ProjectLifecycle.withLifecycleLabel(withPersistentAnonymousVolumes(spec));
+            spec = StandbyLeases.apply(spec);
         } else if (reading == Reading.PROJECT
                 && spec.services().stream()
                         .anyMatch(service ->

@@ -7,7 +7,10 @@ import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.limits.SpecLimits;
+import io.stackctl.spec.standby.StandbyPolicy;
+import io.stackctl.spec.standby.rules.StandbyConflicts;
 import io.stackctl.wire.DecodeException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +18,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * Applies {@link SpecLimits} to the requests of the gRPC API and the Docker Engine API, before a registry, a node or
+ * Applies {@link SpecLimits} and {@link StandbyConflicts} to the requests of the gRPC API and the Docker Engine API, before a registry, a node or
  * the control loop works on them.
  */
 final class RequestLimits {
@@ -37,6 +40,7 @@ final class RequestLimits {
         for (var spec : requested) {
             throwIfViolated(SpecLimits.check(spec, Optional.ofNullable(existing.get(spec.name()))));
         }
+        checkStandbys(requested, existing.values(), state);
         checkTotal("replicas", SpecLimits.CLUSTER_REPLICAS, spec -> replicas(spec, state), existing, requested);
         checkTotal(
                 "ports in ingress mode",
@@ -45,6 +49,21 @@ final class RequestLimits {
                 existing,
                 requested);
         checkTotal("services", SpecLimits.CLUSTER_SERVICES, _ -> 1, existing, requested);
+    }
+
+    private static void checkStandbys(List<ServiceSpec> requested, Collection<ServiceSpec> existing, ClusterState state)
+            throws DecodeException {
+        if (requested.stream().noneMatch(spec -> StandbyPolicy.isDeclaredIn(spec.labels()))) {
+            return;
+        }
+        if (state.settings().format() < StandbyPolicy.FORMAT) {
+            throw new DecodeException(StandbyConflicts.OLD_MANAGERS);
+        }
+        List<StandbyConflicts.Conflict> conflicts = StandbyConflicts.of(requested, existing);
+        if (!conflicts.isEmpty()) {
+            throw new DecodeException(
+                    conflicts.getFirst().message() + "; " + conflicts.getFirst().remedy());
+        }
     }
 
     private static long replicas(ServiceSpec spec, ClusterState state) {

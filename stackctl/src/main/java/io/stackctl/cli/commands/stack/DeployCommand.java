@@ -23,10 +23,14 @@ import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.CanarySize;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Subject;
+import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.standby.StandbyPolicy;
+import io.stackctl.spec.standby.rules.StandbyConflicts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -209,6 +213,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     private ExitCode deploy(ClusterClient client, Requests.Deploy request, ProgressPrinter printer) throws Exception {
         try (var lock = lock(client, printer)) {
             input.checkSkippedServices(client, request);
+            requireStandbySupport(client, request.stack());
             DeployBackups.warnOfMissingRepositories(context, client, request.stack());
             var deployed = deploy(client, backup ? backUp(client, request, printer) : request, lock, printer);
             printResult(deployed);
@@ -220,6 +225,20 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
             return new DeployWait(context, client, awaited, Expectation.of(deployed), printer, wait.timeLimit())
                     .ignoring(request.settings().skippedServices())
                     .run();
+        }
+    }
+
+    /** An older leader would accept the standby's label, and ignore it. */
+    private static void requireStandbySupport(ClusterClient client, StackSpec spec)
+            throws CommandException, ClusterException, InterruptedException {
+        if (spec.services().stream().noneMatch(service -> StandbyPolicy.isDeclaredIn(service.labels()))) {
+            return;
+        }
+        for (Node node : client.managers().nodes()) {
+            int format = node.description().maxLogFormat();
+            if (node.role() == Node.Role.MANAGER && format > 0 && format < StandbyPolicy.FORMAT) {
+                throw CommandException.error(StandbyConflicts.OLD_MANAGERS);
+            }
         }
     }
 

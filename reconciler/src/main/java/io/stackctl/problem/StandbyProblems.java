@@ -1,0 +1,149 @@
+package io.stackctl.problem;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.standby.PromotionRules;
+import io.stackctl.standby.StandbyGroup;
+import io.stackctl.standby.StandbyGroups;
+import io.stackctl.standby.StandbyLimits;
+import io.stackctl.standby.StandbyStatus;
+import io.stackctl.standby.StandbyTargets;
+import io.stackctl.standby.StandbyText;
+import io.stackctl.storage.VolumeRemedies;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Finds standbys that could not take over, and reports those that have. */
+final class StandbyProblems {
+    private final ClusterState state;
+    private final Instant now;
+    private final Problems found;
+    private final StandbyTargets targets;
+
+    private StandbyProblems(ClusterState state, Instant now, Problems found) {
+        this.state = state;
+        this.now = now;
+        this.found = found;
+        this.targets = new StandbyTargets(state);
+    }
+
+    static void find(ClusterState state, Instant now, Problems found) {
+        var problems = new StandbyProblems(state, now, found);
+        for (StandbyGroup group : StandbyGroups.located(state)) {
+            problems.check(group);
+            group.standby().lastFailover().ifPresent(failover -> problems.checkFailover(group, failover));
+        }
+    }
+
+    private void check(StandbyGroup group) {
+        if (group.isBusy()) {
+            found.addUnresolved(ProblemKind.STANDBY, group.name());
+        } else if (group.source().filter(this::isLost).isPresent()) {
+            checkLostSource(group);
+        } else {
+            checkCopy(group);
+        }
+    }
+
+    private boolean isLost(NodeId id) {
+        return state.nodes()
+                .get(id)
+                .filter(node -> node.status().state() != Node.State.DOWN)
+                .isEmpty();
+    }
+
+    private void checkLostSource(StandbyGroup group) {
+        Optional<String> cause = PromotionRules.againstAutomatic(state, targets, group, now)
+                .or(() -> group.standby().failureOf(StandbyState.Step.PROMOTION).map(StandbyState.Failure::error));
+        if (!group.policy().automatic() || cause.isEmpty()) {
+            found.addUnresolved(ProblemKind.STANDBY, group.name());
+            return;
+        }
+        Remedy remedy = group.standby().copy().isPresent()
+                ? Remedy.run("bring its node back, or run", "volume", "promote", group.name())
+                : Remedy.of("bring its node back, or restore a backup");
+        // Another occurrence, so that a webhook that knows of the stale copy also learns of the outage.
+        found.add(problem(group, Problem.Severity.CRITICAL, "does not fail over: " + cause.get(), remedy)
+                .withOccurrence(1));
+    }
+
+    private void checkCopy(StandbyGroup group) {
+        Optional<String> defect = defect(group);
+        if (defect.isPresent()) {
+            found.add(problem(
+                    group,
+                    Problem.Severity.WARNING,
+                    defect.get(),
+                    Remedy.of("correct the cause; see docs/standby.md")));
+        } else if (StandbyStatus.stateOf(targets, group, now) != StandbyStatus.State.READY) {
+            found.addUnresolved(ProblemKind.STANDBY, group.name());
+        }
+    }
+
+    private Optional<String> defect(StandbyGroup group) {
+        Optional<String> obstacle = StandbyStatus.obstacle(state, targets, group);
+        if (obstacle.isPresent()) {
+            return Optional.of("has no usable standby: " + obstacle.get());
+        }
+        StandbyState standby = group.standby();
+        String error = standby.failure().map(failure -> ": " + failure.error()).orElse("");
+        if (standby.copy().isPresent() && group.isStale(standby.copy().get().dataAt(), now)) {
+            return Optional.of("has a stale standby, with the data from "
+                    + StandbyText.time(standby.copy().get().dataAt()) + error);
+        }
+        if (standby.failureOf(StandbyState.Step.SWITCHOVER).isPresent()) {
+            return Optional.of("could not move from its drained node to its standby" + error);
+        }
+        if (standby.failure()
+                .filter(failure -> failure.count() >= StandbyLimits.FAILURES_PER_TARGET)
+                .isPresent()) {
+            return Optional.of("cannot be copied to a standby" + error);
+        }
+        if (standby.attempt()
+                .filter(attempt -> group.isStale(attempt.startedAt(), now))
+                .isPresent()) {
+            return Optional.of("has no standby yet: its first copy takes longer than max_age");
+        }
+        return group.whyNotAutomatic().map(cause -> "cannot fail over automatically: " + cause);
+    }
+
+    private static Problem problem(StandbyGroup group, Problem.Severity severity, String text, Remedy remedy) {
+        return new Problem(
+                ProblemKind.STANDBY,
+                group.name(),
+                severity,
+                group.name(),
+                group.stack(),
+                "volume " + group.name() + " " + text,
+                remedy);
+    }
+
+    private void checkFailover(StandbyGroup group, StandbyState.Failover failover) {
+        var from = new NodeId(failover.from());
+        boolean oldCopyKept =
+                group.volumes().stream().anyMatch(volume -> volume.copies().get(from) == LocalVolume.Copy.RETIRED);
+        if (!oldCopyKept || now.isAfter(failover.at().plus(ProblemLimits.FAILOVER_NOTICE))) {
+            return;
+        }
+        Remedy remedy = Remedy.run(
+                "when you no longer need the old copy, run",
+                "volume",
+                "rm",
+                "--node",
+                VolumeRemedies.nodeArgument(state, from),
+                String.join(" ", group.names()));
+        found.add(new Problem(
+                ProblemKind.VOLUME_FAILOVER,
+                group.name(),
+                failover.at().toEpochMilli(),
+                Problem.Severity.WARNING,
+                group.name(),
+                group.stack(),
+                StandbyText.failover(state, group.name(), failover),
+                remedy,
+                Optional.of(failover.at())));
+    }
+}
