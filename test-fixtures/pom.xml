@@ -147,6 +147,10 @@
       <properties><it.groups>e2e</it.groups><it.plain.skip>true</it.plain.skip><it.engines.skip>false</it.engines.skip></properties>
     </profile>
     <profile>
+      <id>like-29</id>
+      <properties><it.groups>smoke | e2e</it.groups><it.plain.skip>true</it.plain.skip><it.engines.skip>false</it.engines.skip></properties>
+    </profile>
+    <profile>
       <id>clients</id>
       <properties>
         <it.groups>clients</it.groups>

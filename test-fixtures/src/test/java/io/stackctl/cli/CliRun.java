@@ -4,6 +4,7 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
+import io.stackctl.fixtures.Commands;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -34,7 +35,7 @@ public record CliRun(int code, String out, String err) {
 
     /** Runs a command that finds other programs in {@code directory}. */
     public static CliRun withPrograms(Path directory, String... arguments) {
-        return run(Map.of("USER", "tester", "PATH", directory + ":/usr/bin:/bin"), "", arguments);
+        return run(Map.of("USER", "tester", "PATH", directory + ":" + Commands.systemPath()), "", arguments);
     }
 
     /** Starts a command in the background. {@code err} receives its error output as it is written. */

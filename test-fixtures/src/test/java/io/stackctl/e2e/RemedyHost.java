@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import io.stackctl.cli.CliRun;
 import io.stackctl.cli.Stackctl;
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -43,7 +44,7 @@ final class RemedyHost implements AutoCloseable {
         environment.putAll(Map.of(
                 "USER", "tester",
                 "HOME", home.toString(),
-                "PATH", home.resolve("bin") + ":/usr/bin:/bin",
+                "PATH", home.resolve("bin") + ":" + Commands.systemPath(),
                 "STACKCTL_CONFIG", path("config"),
                 "STACKCTL_HOST", daemon.host()));
         installDocker("exit 1");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ final class SoakCluster {
                         "USER",
                         "tester",
                         "PATH",
-                        "/usr/bin:/bin",
+                        Commands.systemPath(),
                         "DOCKER_HOST",
                         member.host().engine().address()),
                 Stream.concat(Stream.of("--host", "unix://" + member.socket()), Stream.of(arguments))
