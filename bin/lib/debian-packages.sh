@@ -96,6 +96,7 @@ install_for_engines() {
   has_program docker-registry || needed="$needed docker-registry"
   has_program curl || needed="$needed curl"
   has_program restic || needed="$needed restic"
+  has_program rsync || needed="$needed rsync"
   has_program setfattr || needed="$needed attr"
   has_program gcc && [ -e /usr/include/stdio.h ] || needed="$needed gcc libc6-dev"
   [ -z "$(echo $needed)" ] || install_packages "$1" $needed

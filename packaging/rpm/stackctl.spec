@@ -16,7 +16,7 @@ AutoReqProv: no
 Requires: glibc >= %{glibc_version}
 Requires: coreutils, findutils, iproute, iptables, kmod, libgcc, libstdc++, nftables, sed, tar, util-linux, libz.so.1()(64bit)
 # RHEL has restic only in EPEL.
-Recommends: restic >= 0.14, wireguard-tools
+Recommends: restic >= 0.14, rsync >= 3.2, wireguard-tools
 
 %description
 The stackctl CLI and the stackd daemon form a cluster from hosts that run

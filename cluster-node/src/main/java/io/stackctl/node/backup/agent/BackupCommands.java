@@ -12,6 +12,8 @@ import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.agent.VolumeBackups;
 import io.stackctl.node.volume.files.SupervisedWork;
+import io.stackctl.node.volume.mirror.MirrorCache;
+import io.stackctl.node.volume.mirror.Scratch;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.DumpBackup;
 import io.stackctl.wire.proto.ExecInput;
@@ -25,8 +27,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,15 +38,16 @@ public final class BackupCommands implements VolumeBackups {
     private final ContainerRuntime runtime;
     private final UsedVolumes usedVolumes;
     private final Processes processes;
-    private final BackupCache cache = new BackupCache();
+    private final MirrorCache cache;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Lock pauseLock = new ReentrantLock(true);
-    private final RestoreSpace restoreSpace = new RestoreSpace(cache);
+    private final RestoreSpace restoreSpace;
 
-    public BackupCommands(ContainerRuntime runtime, UsedVolumes usedVolumes, Processes processes) {
+    public BackupCommands(ContainerRuntime runtime, UsedVolumes usedVolumes, Processes processes, MirrorCache cache) {
         this.runtime = runtime;
         this.usedVolumes = usedVolumes;
         this.processes = processes;
+        this.cache = cache;
+        this.restoreSpace = new RestoreSpace(cache);
     }
 
     /**
@@ -114,19 +115,19 @@ public final class BackupCommands implements VolumeBackups {
                 stream,
                 progress,
                 new FileBackup(
-                        runtime,
-                        HostDirectoryVolumes.of(engine(), command),
-                        usedVolumes,
-                        pauseLock,
-                        cache,
-                        progress,
-                        command)::run);
+                                runtime,
+                                HostDirectoryVolumes.of(engine(), command),
+                                usedVolumes,
+                                cache,
+                                progress,
+                                command)::run);
     }
 
     @Override
     public void dump(DumpBackup command, CommandStream stream) throws IOException, InterruptedException {
         var progress = new ProgressMeter();
-        runAndSendResult(stream, progress, new Dump(runtime, engine(), processes, pauseLock, progress, command)::run);
+        runAndSendResult(
+                stream, progress, new Dump(runtime, engine(), processes, cache.pauseLock(), progress, command)::run);
     }
 
     @Override

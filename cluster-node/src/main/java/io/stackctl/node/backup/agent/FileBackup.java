@@ -12,7 +12,10 @@ import io.stackctl.node.volume.files.SwapObstacles;
 import io.stackctl.node.volume.files.TreeDigest;
 import io.stackctl.node.volume.mirror.ConsistentCopy;
 import io.stackctl.node.volume.mirror.CopyFailure;
+import io.stackctl.node.volume.mirror.MirrorCache;
+import io.stackctl.node.volume.mirror.MirrorSet;
 import io.stackctl.node.volume.mirror.MirrorSummary;
+import io.stackctl.node.volume.mirror.Scratch;
 import io.stackctl.wire.proto.BackupProgress;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.VolumeBackup;
@@ -24,15 +27,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.locks.Lock;
 
 /** Saves the files of volumes as one snapshot. */
 record FileBackup(
         ContainerRuntime runtime,
         EngineVolumes engine,
         UsedVolumes usedVolumes,
-        Lock pauseLock,
-        BackupCache cache,
+
+        MirrorCache cache,
         ProgressMeter progress,
         VolumeBackup command) {
     /** The prefix of the tag that holds the {@link TreeDigest} of a snapshot's directory. */
@@ -51,7 +53,7 @@ record FileBackup(
                 throw failure;
             }
             return BackupResult.newBuilder()
-                    .setSnapshot(saveWithoutPausing(measure(directories)))
+                    .setSnapshot(saveWithoutPausing(MirrorSet.measure(directories)))
                     .addWarnings("the files were saved while in use and may be inconsistent: " + failure.getMessage())
                     .build();
         }
@@ -76,28 +78,12 @@ record FileBackup(
         return directories;
     }
 
-    private static long measure(Map<String, Path> directories) throws IOException, InterruptedException {
-        long size = 0;
-        for (var directory : directories.values()) {
-            size += new VolumeDirectory(directory)
-                    .size(BackupLimits.MEASURE_TIMEOUT)
-                    .orElse(0);
-        }
-        return size;
-    }
-
     private String saveConsistently(Map<String, Path> directories)
             throws IOException, RuntimeFailure, InterruptedException {
         progress.begin(BackupProgress.Phase.COPYING, 0);
-        MirrorSet set = cache.acquire(engine, directories);
+        MirrorSet set = cache.acquire(engine, directories, MirrorCache.Use.BACKUP);
         try {
-            set.scratch().requireSpace(0);
-            if (!set.isFinished() && !set.sharesBlocks()) {
-                long size = measure(directories);
-                cache.makeRoom(size);
-                set.scratch().requireSpace(size);
-                progress.begin(BackupProgress.Phase.COPYING, size);
-            }
+            progress.begin(BackupProgress.Phase.COPYING, cache.requireRoomToFill(set));
             return set.scratch().runWithSpaceCheck(() -> saveCopy(set));
         } finally {
             cache.release(set);
@@ -108,9 +94,10 @@ record FileBackup(
         var copy = new ConsistentCopy(
                 runtime,
                 engine,
-                pauseLock,
+                cache.pauseLock(),
                 set.mirrors(),
                 Duration.ofMillis(command.getMaxPauseMillis()),
+                "raise the limit in x-backup, or back up a dump",
                 progress::add);
         var result = SupervisedWork.call(
                 copy::take,

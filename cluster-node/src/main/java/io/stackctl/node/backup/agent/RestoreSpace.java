@@ -3,6 +3,7 @@ package io.stackctl.node.backup.agent;
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.io.DiskUsage;
+import io.stackctl.node.volume.mirror.MirrorCache;
 import io.stackctl.text.ByteSizes;
 import io.stackctl.wire.proto.VolumeRestore;
 import java.io.IOException;
@@ -24,9 +25,9 @@ final class RestoreSpace {
     /** The bytes of the downloads in progress, by device. */
     private final Map<Object, Long> reserved = new HashMap<>();
 
-    private final BackupCache cache;
+    private final MirrorCache cache;
 
-    RestoreSpace(BackupCache cache) {
+    RestoreSpace(MirrorCache cache) {
         this.cache = cache;
     }
 

@@ -7,6 +7,7 @@ import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.SupervisedWork;
+import io.stackctl.node.volume.mirror.Scratch;
 import io.stackctl.wire.proto.VolumeRestore;
 import java.io.IOException;
 import java.nio.file.Files;

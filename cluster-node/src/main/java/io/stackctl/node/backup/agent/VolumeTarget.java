@@ -7,6 +7,7 @@ import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.SwapObstacles;
+import io.stackctl.node.volume.mirror.Scratch;
 import io.stackctl.spec.Namespace;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.VolumeRestore;

@@ -7,6 +7,7 @@ import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.volume.mirror.CopyFailure;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;
 import io.stackctl.wire.proto.VolumeCommand;
@@ -32,6 +33,7 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
     private final ContainerRuntime runtime;
     private final UsedVolumes used;
     private final VolumeBackups backups;
+    private final SyncCommands syncs;
     private final DirectTransfers direct;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
     private final Set<String> lockedVolumes = new HashSet<>();
@@ -41,12 +43,14 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
             ContainerRuntime runtime,
             UsedVolumes used,
             DirectTransfers direct,
-            VolumeBackups backups) {
+            VolumeBackups backups,
+            SyncCommands syncs) {
         this.link = link;
         this.runtime = runtime;
         this.used = used;
         this.direct = direct;
         this.backups = backups;
+        this.syncs = syncs;
     }
 
     /**
@@ -131,12 +135,16 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
                 case DUMP -> backups.dump(command.getDump(), stream);
                 case RESTORE ->
                     withVolumeLock(command.getRestore().getName(), () -> backups.restore(command.getRestore(), stream));
+                case SYNC ->
+                    withVolumeLocks(
+                            SyncCommands.locks(command.getSync()), () -> syncs.run(command.getSync(), engine, stream));
                 case KIND_NOT_SET -> throw new IOException("the daemon is too old for this operation; upgrade it");
             }
             return ExecOutput.newBuilder().setExitCode(0).build();
         } catch (RuntimeFailure | IOException failure) {
             return ExecOutput.newBuilder()
                     .setRefused(String.valueOf(failure.getMessage()))
+                    .setSyncImpossible(command.hasSync() && failure instanceof CopyFailure)
                     .build();
         }
     }
@@ -172,6 +180,15 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
 
     private interface Change {
         void run() throws RuntimeFailure, IOException, LinkBroken, InterruptedException;
+    }
+
+    private void withVolumeLocks(List<String> volumes, Change change)
+            throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
+        if (volumes.isEmpty()) {
+            change.run();
+        } else {
+            withVolumeLock(volumes.getFirst(), () -> withVolumeLocks(volumes.subList(1, volumes.size()), change));
+        }
     }
 
     /**

@@ -56,9 +56,20 @@ public final class VolumeReceiver extends VolumeDataGrpc.VolumeDataImplBase {
         private final ExecutorService writer = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("volume-receiver").factory());
 
+        private volatile Optional<Incoming> connection = Optional.empty();
+
         private Transfer(Key key, Sink sink) {
             this.key = key;
             this.sink = sink;
+        }
+
+        boolean isConnected() {
+            return connection.isPresent();
+        }
+
+        /** Sends data to the connected sender, and blocks while it cannot keep up. */
+        void reply(ByteString data) throws InterruptedException {
+            connection.orElseThrow().reply(data);
         }
 
         @Override
@@ -78,13 +89,33 @@ public final class VolumeReceiver extends VolumeDataGrpc.VolumeDataImplBase {
             this.node = node;
             this.call = call;
             call.disableAutoRequest();
-            call.setOnCancelHandler(() -> ended = true);
+            call.setOnCancelHandler(() -> {
+                ended = true;
+                wake();
+            });
+            call.setOnReadyHandler(this::wake);
             call.request(1);
+        }
+
+        private synchronized void wake() {
+            notifyAll();
+        }
+
+        synchronized void reply(ByteString data) throws InterruptedException {
+            while (!ended && !call.isReady()) {
+                wait();
+            }
+            // If the stream has ended, the sender or the leader reports why, and the leader ends this command.
+            if (!ended) {
+                call.onNext(VolumeDataAccepted.newBuilder().setData(data).build());
+            }
         }
 
         @Override
         public void onNext(VolumeChunk chunk) {
             if (transfer.isPresent()) {
+                // Only data proves that the sender has not given up on this stream and turned to the leader.
+                transfer.get().connection = Optional.of(this);
                 var sink = transfer.get().sink;
                 runOnWriterThread(() -> write(sink, chunk.getData()));
                 return;

@@ -5,6 +5,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import io.stackctl.node.volume.sync.SyncTunnel;
 import io.stackctl.wire.proto.VolumeChunk;
 import io.stackctl.wire.proto.VolumeDataAccepted;
 import io.stackctl.wire.proto.VolumeDataGrpc;
@@ -18,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends a volume's data directly to another node's {@link VolumeReceiver}. */
-final class VolumeSender implements AutoCloseable {
+final class VolumeSender implements SyncTunnel, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeSender.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /** How long the receiver may stall. It can be long, because keepalive pings detect a failed host much sooner. */
@@ -55,7 +56,8 @@ final class VolumeSender implements AutoCloseable {
         return accepted ? Optional.of(sender) : Optional.empty();
     }
 
-    void send(ByteString data) throws IOException, InterruptedException {
+    @Override
+    public void send(ByteString data) throws IOException, InterruptedException {
         try {
             var chunk = VolumeChunk.newBuilder().setData(data).build();
             if (!call.write(chunk, STALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -65,6 +67,20 @@ final class VolumeSender implements AutoCloseable {
             throw failure(failure.getStatus());
         } catch (TimeoutException _) {
             throw failure(Status.DEADLINE_EXCEEDED);
+        }
+    }
+
+    /** Has no timeout, because the receiver is silent while it takes a large new file. */
+    @Override
+    public ByteString receive() throws IOException, InterruptedException {
+        try {
+            VolumeDataAccepted reply = call.read();
+            if (reply == null) {
+                throw failure(Status.CANCELLED);
+            }
+            return reply.getData();
+        } catch (StatusException failure) {
+            throw failure(failure.getStatus());
         }
     }
 

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The new data of a move, an import or a restore. It is written to a private directory, verified, and swapped in with
+ * The new data of a move, an import, a promotion or a restore. It is written to a private directory, verified, and swapped in with
  * one rename, so the target has either all of its old data or all of the new.
  */
 public final class StagedCopy implements AutoCloseable {
@@ -26,12 +26,21 @@ public final class StagedCopy implements AutoCloseable {
 
     /** Creates the directory {@code staging}. The caller writes the new data to its entry {@code name}. */
     public StagedCopy(Path staging, String name) throws IOException {
-        this.staging = staging;
-        this.data = staging.resolve(name);
+        this(staging, staging.resolve(name));
         // A daemon that was killed leaves its staging directory behind.
         FileSystemCalls.delete(staging);
         Files.createDirectory(
                 staging, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    private StagedCopy(Path staging, Path data) {
+        this.staging = staging;
+        this.data = data;
+    }
+
+    /** Data that is already complete, in a private directory. A caller that keeps that directory does not close the result. */
+    public static StagedCopy existing(Path data) {
+        return new StagedCopy(data.resolveSibling(""), data);
     }
 
     /** Stages beside the volume's directory. A volume can have only one such copy at a time. */

@@ -24,6 +24,7 @@ import java.util.function.LongConsumer;
  * changing does it pause the containers that write to the volumes.
  *
  * @param pauseLock held during a pause, because two backups may involve the same container
+ * @param pauseRemedy what the user can do if {@code maxPause} is too short
  * @param progress receives the length of each block that is read
  */
 public record ConsistentCopy(
@@ -32,6 +33,7 @@ public record ConsistentCopy(
         Lock pauseLock,
         Map<String, Mirror> mirrors,
         Duration maxPause,
+        String pauseRemedy,
         LongConsumer progress) {
     /**
      * File timestamps lag behind the clock by up to one kernel timer tick, so the final copy waits this long before it
@@ -82,6 +84,19 @@ public record ConsistentCopy(
         }
         throw new CopyFailure(
                 "the files kept changing while their containers were paused; stop the host process or the restarting container that writes to them");
+    }
+
+    /** Copies once without a pause. The mirrors need not show one instant. */
+    public void approximate() throws IOException, InterruptedException {
+        var _ = update(Mode.LIVE);
+    }
+
+    /** Like {@link #take}, in a single pass, for volumes whose writers have stopped. */
+    public void takeStopped() throws IOException, RuntimeFailure, InterruptedException {
+        if (completeMirrors(Mode.PAUSED, List.of()).isEmpty()) {
+            throw new IOException(
+                    "the files changed after their tasks had stopped; stop the host process or the container that writes to them");
+        }
     }
 
     /** Copies while the containers run, for as long as that may avoid or shorten a pause. */
@@ -163,7 +178,7 @@ public record ConsistentCopy(
 
     private CopyFailure pauseTooLong() {
         return new CopyFailure("the changed files could not be copied within the pause limit of " + maxPause.toMillis()
-                + " ms; raise the limit in x-backup, or back up a dump");
+                + " ms; " + pauseRemedy);
     }
 
     /**

@@ -98,9 +98,23 @@ public final class Mirror implements AutoCloseable {
     public MirrorSummary finish() throws IOException, InterruptedException {
         if (summary.isEmpty()) {
             deleteUnusedLinks();
-            summary = Optional.of(summarize());
+            summary = Optional.of(MirrorSummary.read(copy));
         }
         return summary.get();
+    }
+
+    public Path directory() {
+        return copy;
+    }
+
+    /** Changes if the source directory is replaced; 0 if that cannot be detected. */
+    public long sourceIdentity() {
+        return sourceIdentity.orElse(0);
+    }
+
+    /** Writes the {@link FileStamps} of the copy. */
+    public void writeStamps(Path file) throws IOException, InterruptedException {
+        FileStamps.write(index, copy, file);
     }
 
     public boolean isFinished() {
@@ -112,16 +126,9 @@ public final class Mirror implements AutoCloseable {
         try {
             return summary.isPresent()
                     && Files.isDirectory(links)
-                    && summary.get().fingerprint() == summarize().fingerprint();
+                    && summary.get().fingerprint() == MirrorSummary.read(copy).fingerprint();
         } catch (IOException _) {
             return false;
-        }
-    }
-
-    private MirrorSummary summarize() throws IOException, InterruptedException {
-        try (var libc = new Libc();
-                var root = OpenFile.root(libc, copy)) {
-            return MirrorSummary.read(root);
         }
     }
 

@@ -1,10 +1,15 @@
 package io.stackctl.node.volume.mirror;
 
+import java.util.OptionalLong;
+
 /**
  * Records which version of each file a mirror has. A copy is settled if any later write to the original changes its
  * version. A directory is active if the latest pass had work to do in or below it.
  */
 final class MirrorIndex implements AutoCloseable {
+    /** The bit of a stored version that is set if the copy is settled. */
+    private static final long SETTLED = 1;
+
     private final LongTable versions = new LongTable();
     private LongTable active = new LongTable();
 
@@ -18,7 +23,7 @@ final class MirrorIndex implements AutoCloseable {
     }
 
     void put(long key, FileStatus original, boolean settled) {
-        versions.put(key, settled ? original.version() : ~original.version());
+        versions.put(key, settled ? original.version() | SETTLED : original.version() & ~SETTLED);
     }
 
     void remove(long key) {
@@ -27,11 +32,17 @@ final class MirrorIndex implements AutoCloseable {
 
     /** Whether the copy is known to equal the original. */
     boolean isCurrent(long key, FileStatus original) {
-        return versions.get(key) == original.version();
+        return versions.get(key) == (original.version() | SETTLED);
+    }
+
+    /** The version that the copy is known to have; empty if it is not settled. */
+    OptionalLong settledVersion(long key) {
+        long version = versions.get(key);
+        return (version & SETTLED) == 0 ? OptionalLong.empty() : OptionalLong.of(version);
     }
 
     boolean hasVersion(long key, FileStatus original) {
-        return isCurrent(key, original) || versions.get(key) == ~original.version();
+        return (versions.get(key) | SETTLED) == (original.version() | SETTLED);
     }
 
     void markActive(long directory) {

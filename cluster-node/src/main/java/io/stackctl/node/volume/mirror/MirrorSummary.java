@@ -2,6 +2,7 @@ package io.stackctl.node.volume.mirror;
 
 import io.stackctl.node.volume.files.TreeDigest;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HexFormat;
 
 /**
@@ -11,13 +12,24 @@ import java.util.HexFormat;
  * @param bytes the total length of the files
  * @param diskBytes the allocated space, with hard links counted once
  * @param fingerprint changes if anything modifies the mirror
+ * @param sparse whether a file has holes
  */
-public record MirrorSummary(String digest, long bytes, long diskBytes, long fingerprint) {
-    static MirrorSummary read(OpenFile root) throws IOException, InterruptedException {
+public record MirrorSummary(
+        String digest, long bytes, long diskBytes, long fingerprint, long largestFile, boolean sparse) {
+    public static MirrorSummary read(Path directory) throws IOException, InterruptedException {
         var walk = new Walk();
-        walk.add("", root.status(), "");
-        walk.addEntries(root, "");
-        return new MirrorSummary(walk.digest.value(), walk.digest.bytes(), walk.diskBytes, walk.fingerprint);
+        try (var libc = new Libc();
+                var root = OpenFile.root(libc, directory)) {
+            walk.add("", root.status(), "");
+            walk.addEntries(root, "");
+        }
+        return new MirrorSummary(
+                walk.digest.value(),
+                walk.digest.bytes(),
+                walk.diskBytes,
+                walk.fingerprint,
+                walk.largestFile,
+                walk.sparse);
     }
 
     private static final class Walk {
@@ -27,6 +39,8 @@ public record MirrorSummary(String digest, long bytes, long diskBytes, long fing
         private final TreeDigest digest = TreeDigest.empty();
         private long diskBytes;
         private long fingerprint;
+        private long largestFile;
+        private boolean sparse;
 
         void addEntries(OpenFile directory, String prefix) throws IOException, InterruptedException {
             directory.forEachName(name -> {
@@ -54,6 +68,10 @@ public record MirrorSummary(String digest, long bytes, long diskBytes, long fing
             // A file with hard links has one more name, outside the tree.
             diskBytes += status.allocatedBytes() / (status.isRegular() ? Math.max(1, status.links() - 1) : 1);
             fingerprint += status.version();
+            if (status.isRegular()) {
+                largestFile = Math.max(largestFile, status.size());
+                sparse |= status.allocatedBytes() < status.size();
+            }
         }
 
         private static String uriEncode(String name) {

@@ -21,6 +21,8 @@ import io.stackctl.node.backup.restic.TestRepository;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.engine.DockerRuntime;
+import io.stackctl.node.volume.mirror.MirrorCache;
+import io.stackctl.node.volume.mirror.Scratch;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.Manifest;
@@ -114,7 +116,7 @@ class BackupCommandsTest {
         volumes = runtime.volumes().orElseThrow();
         repository = TestRepository.create(root.resolve("repository"));
         used = new UsedVolumes(root.resolve("used"), runtime.volumes());
-        commands = new BackupCommands(runtime, used, new KernelProcesses());
+        commands = new BackupCommands(runtime, used, new KernelProcesses(), new MirrorCache());
     }
 
     @BeforeAll
@@ -384,8 +386,9 @@ docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
         Path mirror = Files.createDirectory(engine.dataRoot().resolve("stackctl-scratch-" + UUID.randomUUID() + "-1"));
         Path socket = directory.resolve("socket");
         try (var early = new DockerRuntime(URI.create("unix://" + socket), OWNER)) {
-            var cleanup =
-                    Thread.ofPlatform().daemon().start(new BackupCommands(early, used, new KernelProcesses())::cleanUp);
+            var cleanup = Thread.ofPlatform()
+                    .daemon()
+                    .start(new BackupCommands(early, used, new KernelProcesses(), new MirrorCache())::cleanUp);
             Await.until("the cleanup waits", LIMIT, () -> cleanup.getState() == Thread.State.TIMED_WAITING);
             Files.createSymbolicLink(socket, Path.of(URI.create(engine.host()).getPath()));
             assertThat(cleanup.join(LIMIT)).isTrue();

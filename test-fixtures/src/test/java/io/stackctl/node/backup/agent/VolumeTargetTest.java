@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cli.FakeVolumes;
 import io.stackctl.node.agent.volume.UsedVolumes;
+import io.stackctl.node.volume.mirror.Scratch;
 import io.stackctl.wire.proto.VolumeRestore;
 import java.nio.file.Files;
 import java.nio.file.Path;

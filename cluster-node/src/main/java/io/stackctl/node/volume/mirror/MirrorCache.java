@@ -1,4 +1,4 @@
-package io.stackctl.node.backup.agent;
+package io.stackctl.node.volume.mirror;
 
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -11,27 +11,40 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps mirrors and restic's cache between backups, so that the next backup reads only what has changed. They are
+ * Keeps mirrors and restic's cache between backups and syncs, so that the next one reads only what has changed. They are
  * deleted well before the disk is low. Deleting holds the lock, so that a caller that needs the space waits for it.
  */
-final class BackupCache {
-    private static final Logger LOG = LoggerFactory.getLogger(BackupCache.class);
+public final class MirrorCache {
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorCache.class);
 
     private final List<MirrorSet> idle = new ArrayList<>();
+    private final Lock pauseLock = new ReentrantLock(true);
     private Optional<Scratch> resticCache = Optional.empty();
     private int inUse;
     private boolean watching;
     private boolean closed;
 
+    public enum Use {
+        BACKUP,
+        SYNC
+    }
+
+    /** Held while containers are paused, because two commands may involve the same container. */
+    public Lock pauseLock() {
+        return pauseLock;
+    }
+
     /** Returns the kept mirrors of the directories, or else empty ones. The caller must {@link #release} them. */
-    MirrorSet acquire(EngineVolumes engine, Map<String, Path> sources)
+    public MirrorSet acquire(EngineVolumes engine, Map<String, Path> sources, Use use)
             throws IOException, RuntimeFailure, InterruptedException {
-        Optional<MirrorSet> kept = take(sources);
+        Optional<MirrorSet> kept = take(sources, use);
         Optional<MirrorSet> acquired = Optional.empty();
         try {
             acquired = kept.isPresent() && kept.get().isIntact()
@@ -48,29 +61,48 @@ final class BackupCache {
         }
     }
 
-    private synchronized Optional<MirrorSet> take(Map<String, Path> sources) {
+    private synchronized Optional<MirrorSet> take(Map<String, Path> sources, Use use) {
         inUse++;
+        discardIf(MirrorSet::isObsolete);
         Optional<MirrorSet> kept =
                 idle.stream().filter(set -> set.sources().equals(sources)).findFirst();
         kept.ifPresent(idle::remove);
-        sources.keySet().forEach(this::discard);
+        discardSuperseded(sources, use);
         return kept;
     }
 
+    /** A backup and a standby may group the same volumes differently, and must not discard each other's mirrors. */
+    private void discardSuperseded(Map<String, Path> sources, Use use) {
+        discardIf(set -> set.sources().equals(sources)
+                || (set.use() == use && !Collections.disjoint(set.sources().keySet(), sources.keySet())));
+    }
+
+    /** Fails unless new mirrors fit on the disk. Returns the bytes that they need; 0 for kept mirrors and reflinks. */
+    public long requireRoomToFill(MirrorSet set) throws IOException, InterruptedException {
+        set.scratch().requireSpace(0);
+        if (set.isFinished() || set.sharesBlocks()) {
+            return 0;
+        }
+        long size = MirrorSet.measure(set.sources());
+        makeRoom(size);
+        set.scratch().requireSpace(size);
+        return size;
+    }
+
     /** Valid until the caller releases its mirrors. */
-    synchronized Path resticCache(EngineVolumes engine) throws IOException, RuntimeFailure {
+    public synchronized Path resticCache(EngineVolumes engine) throws IOException, RuntimeFailure {
         if (resticCache.isEmpty()) {
             resticCache = Optional.of(Scratch.createLasting(engine));
         }
         return resticCache.get().path();
     }
 
-    synchronized void release(MirrorSet set) {
-        if (closed || !set.isFinished()) {
+    public synchronized void release(MirrorSet set) {
+        if (closed || !set.isFinished() || set.sources().isEmpty()) {
             set.close();
         } else {
             // A concurrent backup to another repository has mirrors of its own.
-            set.sources().keySet().forEach(this::discard);
+            discardSuperseded(set.sources(), set.use());
             idle.add(set);
         }
         endUse();
@@ -88,7 +120,7 @@ final class BackupCache {
     private synchronized void watch() {
         try {
             while (!idle.isEmpty()) {
-                wait(BackupLimits.CACHE_CHECK_INTERVAL.toMillis());
+                wait(MirrorLimits.CACHE_CHECK_INTERVAL.toMillis());
                 makeRoom(0);
             }
         } catch (InterruptedException _) {
@@ -99,37 +131,49 @@ final class BackupCache {
     }
 
     /** Deletes mirrors, the largest first, until the disk would still have headroom after {@code bytes} are written. */
-    synchronized void makeRoom(long bytes) {
+    public synchronized void makeRoom(long bytes) {
         discardIf(MirrorSet::isObsolete);
-        while (!idle.isEmpty() && !hasHeadroomAfter(bytes)) {
-            MirrorSet largest = Collections.max(idle, Comparator.comparingLong(MirrorSet::diskBytes));
+        makeRoom(bytes, Use.BACKUP);
+        makeRoom(bytes, Use.SYNC);
+    }
+
+    private void makeRoom(long bytes, Use use) {
+        List<MirrorSet> candidates = idle.stream()
+                .filter(set -> set.use() == use)
+                .sorted(Comparator.comparingLong(MirrorSet::diskBytes).reversed())
+                .toList();
+        for (MirrorSet largest : candidates) {
+            if (hasHeadroomAfter(bytes, use)) {
+                return;
+            }
             LOG.info(
-                    "deleting the mirror of {} to keep disk space free; the next backup reads every file",
+                    "deleting the mirror of {} to keep disk space free; the next copy reads every file",
                     largest.sources().keySet());
             discardIf(largest::equals);
         }
     }
 
-    private boolean hasHeadroomAfter(long bytes) {
+    private boolean hasHeadroomAfter(long bytes, Use use) {
         try {
             DiskUsage disk = DiskUsage.of(idle.getFirst().scratch().path());
-            long headroom = Math.clamp(
-                    disk.bytes() / 100 * BackupLimits.HEADROOM_PERCENT,
-                    BackupLimits.MIN_HEADROOM_BYTES,
-                    BackupLimits.MAX_HEADROOM_BYTES);
+            long share = disk.bytes() / 100 * MirrorLimits.HEADROOM_PERCENT;
+            if (use == Use.SYNC) {
+                return disk.freeBytes() - bytes >= Math.min(share, MirrorLimits.MIN_HEADROOM_BYTES) && !disk.low();
+            }
+            long headroom = Math.clamp(share, MirrorLimits.MIN_HEADROOM_BYTES, MirrorLimits.MAX_HEADROOM_BYTES);
             long kept = idle.stream().mapToLong(MirrorSet::diskBytes).sum();
             return disk.freeBytes() - bytes >= Math.max(headroom, kept)
-                    && disk.freeInodes() >= disk.inodes() / 100 * BackupLimits.HEADROOM_PERCENT;
+                    && disk.freeInodes() >= disk.inodes() / 100 * MirrorLimits.HEADROOM_PERCENT;
         } catch (IOException _) {
             return false;
         }
     }
 
-    void discard(String volume) {
+    public void discard(String volume) {
         discardIf(set -> set.sources().containsKey(volume));
     }
 
-    synchronized void discardIf(Predicate<MirrorSet> condition) {
+    public synchronized void discardIf(Predicate<MirrorSet> condition) {
         for (MirrorSet set : idle.stream().filter(condition).toList()) {
             idle.remove(set);
             set.close();
@@ -140,7 +184,7 @@ final class BackupCache {
         }
     }
 
-    synchronized void close() {
+    public synchronized void close() {
         closed = true;
         discardIf(_ -> true);
         notifyAll();

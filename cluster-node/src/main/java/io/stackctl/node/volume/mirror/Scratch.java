@@ -1,4 +1,4 @@
-package io.stackctl.node.backup.agent;
+package io.stackctl.node.volume.mirror;
 
 import io.stackctl.node.agent.volume.FileSystemCalls;
 import io.stackctl.node.agent.volume.VolumeDirectory;
@@ -7,7 +7,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.io.DiskUsage;
 import io.stackctl.node.volume.files.SupervisedWork;
-import io.stackctl.node.volume.mirror.CopyFailure;
+import io.stackctl.node.volume.files.SwapObstacles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,27 +21,33 @@ import org.slf4j.LoggerFactory;
  * A private temporary directory next to the engine's volumes, on the same file system so that reflinks and renames
  * work. It is not a volume, so no task or prune can reach it.
  */
-record Scratch(Path path) implements AutoCloseable {
+public record Scratch(Path path) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scratch.class);
     private static final String PREFIX = "stackctl-scratch-";
     private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f-]{36}-[0-9]+");
     private static final String PROCESS_PREFIX = PREFIX + UUID.randomUUID() + "-";
 
-    static Scratch create(EngineVolumes engine) throws IOException, RuntimeFailure {
+    public static Scratch create(EngineVolumes engine) throws IOException, RuntimeFailure {
         deleteLeftovers(engine);
         return new Scratch(Files.createTempDirectory(VolumeDirectory.locate(engine.directory()), PROCESS_PREFIX));
     }
 
     /** For data that outlives a command. If possible it is outside the volumes' directory, where a restarted engine would list it. */
-    static Scratch createLasting(EngineVolumes engine) throws IOException, RuntimeFailure {
+    public static Scratch createLasting(EngineVolumes engine) throws IOException, RuntimeFailure {
         deleteLeftovers(engine);
-        Path volumes = VolumeDirectory.locate(engine.directory());
-        Path dataRoot = volumes.resolveSibling("");
-        return new Scratch(Files.createTempDirectory(
-                new Scratch(volumes).sharesFileSystem(dataRoot) ? dataRoot : volumes, PROCESS_PREFIX));
+        return new Scratch(Files.createTempDirectory(lastingDirectory(engine), PROCESS_PREFIX));
     }
 
-    static void deleteLeftovers(EngineVolumes engine) throws IOException, RuntimeFailure {
+    /** The parent of lasting data. A directory in it can be renamed into a volume. */
+    public static Path lastingDirectory(EngineVolumes engine) throws IOException, RuntimeFailure {
+        Path volumes = VolumeDirectory.locate(engine.directory());
+        Path dataRoot = volumes.resolveSibling("");
+        boolean sameMount = new Scratch(volumes).sharesFileSystem(dataRoot)
+                && !SwapObstacles.mountsIn(volumes).contains(volumes);
+        return sameMount ? dataRoot : volumes;
+    }
+
+    public static void deleteLeftovers(EngineVolumes engine) throws IOException, RuntimeFailure {
         Path volumes = VolumeDirectory.locate(engine.directory());
         deleteLeftovers(engine, volumes);
         deleteLeftovers(engine, volumes.resolveSibling(""));
@@ -68,7 +74,7 @@ record Scratch(Path path) implements AutoCloseable {
      * Fails unless, after {@code bytes} are written, the free space and inodes stay above half of the low-disk
      * threshold. That reserve is for the volumes that tasks are using.
      */
-    void requireSpace(long bytes) throws IOException {
+    public void requireSpace(long bytes) throws IOException {
         if (!DiskUsage.of(path).keepsReserveAfter(bytes)) {
             throw new CopyFailure("not enough disk space or inodes in " + path.getParent() + " for a temporary copy"
                     + (bytes > 0 ? " of " + Math.ceilDiv(bytes, 1 << 20) + " MiB" : "") + "; free some space");
@@ -76,16 +82,16 @@ record Scratch(Path path) implements AutoCloseable {
     }
 
     /** Aborts the work if disk space runs low, even if the cause is growth of the volumes that tasks are using. */
-    <T> T runWithSpaceCheck(SupervisedWork.Work<T> work) throws IOException, InterruptedException {
+    public <T> T runWithSpaceCheck(SupervisedWork.Work<T> work) throws IOException, InterruptedException {
         requireSpace(0);
         return SupervisedWork.call(work, () -> requireSpace(0));
     }
 
-    boolean sharesFileSystem(Path other) throws IOException {
+    public boolean sharesFileSystem(Path other) throws IOException {
         return Files.getAttribute(path, "unix:dev").equals(Files.getAttribute(other, "unix:dev"));
     }
 
-    boolean hasReflinks() throws IOException, InterruptedException {
+    public boolean hasReflinks() throws IOException, InterruptedException {
         var probe = Files.writeString(path.resolve(".probe"), "probe");
         try (var cp = ChildProcess.start(List.of("cp", "--reflink=always", probe.toString(), probe + "-copy"))) {
             return cp.await().code() == 0;

@@ -1,19 +1,20 @@
-package io.stackctl.node.backup.agent;
+package io.stackctl.node.volume.mirror;
 
-import io.stackctl.node.volume.mirror.Mirror;
-import io.stackctl.node.volume.mirror.MirrorSummary;
+import io.stackctl.node.agent.volume.VolumeDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** The mirrors of the volumes that are saved together, in one directory. */
-final class MirrorSet implements AutoCloseable {
+public final class MirrorSet implements AutoCloseable {
     private final Scratch scratch;
     private final Map<String, Path> sources;
     private final Map<String, Mirror> mirrors = new TreeMap<>();
     private long diskBytes;
     private long usedAtNanos;
+    private OptionalLong syncedAtNanos = OptionalLong.empty();
 
     /** Takes ownership of {@code scratch}. */
     MirrorSet(Scratch scratch, Map<String, Path> sources) throws IOException {
@@ -31,7 +32,7 @@ final class MirrorSet implements AutoCloseable {
         }
     }
 
-    Scratch scratch() {
+    public Scratch scratch() {
         return scratch;
     }
 
@@ -39,7 +40,7 @@ final class MirrorSet implements AutoCloseable {
         return sources;
     }
 
-    Map<String, Mirror> mirrors() {
+    public Map<String, Mirror> mirrors() {
         return mirrors;
     }
 
@@ -53,11 +54,31 @@ final class MirrorSet implements AutoCloseable {
         return scratch.hasReflinks();
     }
 
+    public static long measure(Map<String, Path> directories) throws IOException, InterruptedException {
+        long size = 0;
+        for (var directory : directories.values()) {
+            size += new VolumeDirectory(directory)
+                    .size(MirrorLimits.MEASURE_TIMEOUT)
+                    .orElse(0);
+        }
+        return size;
+    }
+
+    public void markSynced() {
+        syncedAtNanos = OptionalLong.of(System.nanoTime());
+    }
+
+    MirrorCache.Use use() {
+        boolean synced = syncedAtNanos.isPresent()
+                && System.nanoTime() - syncedAtNanos.getAsLong() < MirrorLimits.SYNC_PRIORITY_TIME.toNanos();
+        return synced ? MirrorCache.Use.SYNC : MirrorCache.Use.BACKUP;
+    }
+
     long diskBytes() {
         return diskBytes;
     }
 
-    Map<String, MirrorSummary> finish() throws IOException, InterruptedException {
+    public Map<String, MirrorSummary> finish() throws IOException, InterruptedException {
         var summaries = new TreeMap<String, MirrorSummary>();
         for (var mirror : mirrors.entrySet()) {
             summaries.put(mirror.getKey(), mirror.getValue().finish());
@@ -86,7 +107,7 @@ final class MirrorSet implements AutoCloseable {
 
     /** Whether a volume was removed or replaced, or is no longer backed up. */
     boolean isObsolete() {
-        return System.nanoTime() - usedAtNanos > BackupLimits.MAX_MIRROR_IDLE_TIME.toNanos()
+        return System.nanoTime() - usedAtNanos > MirrorLimits.MAX_MIRROR_IDLE_TIME.toNanos()
                 || mirrors.values().stream().anyMatch(Mirror::isSourceGone);
     }
 

@@ -1,0 +1,135 @@
+package io.stackctl.node.volume.sync;
+
+import io.stackctl.backup.VolumeLines;
+import io.stackctl.node.agent.volume.FileSystemCalls;
+import io.stackctl.node.agent.volume.UsedVolumes;
+import io.stackctl.node.agent.volume.VolumeDirectory;
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.volume.files.StagedCopy;
+import io.stackctl.node.volume.files.SupervisedWork;
+import io.stackctl.node.volume.mirror.MirrorSummary;
+import io.stackctl.spec.Namespace;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.SyncInstall;
+import io.stackctl.wire.proto.SyncOffer;
+import io.stackctl.wire.proto.SyncSeal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Makes a synced copy the data of the engine's volumes. Each step renames the sealed directory, so a repeated
+ * installation finds out from that directory's place how far an earlier one came.
+ */
+public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall command) {
+    private static final DateTimeFormatter TIMESTAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** {@code keptName}: the volume for the data that the copy replaces. {@code location}: where the copy is now. */
+    private record Member(String name, String keptName, SyncedCopy copy, SyncOffer offer, Path location) {}
+
+    /** Changes nothing unless the copy is intact for all volumes. Returns the volumes that keep the replaced data. */
+    public List<String> run(List<String> volumes) throws IOException, RuntimeFailure, InterruptedException {
+        var members = new ArrayList<Member>();
+        for (String name : volumes) {
+            members.add(verify(name));
+        }
+        return SupervisedWork.callUninterruptibly(() -> {
+            var kept = new ArrayList<String>();
+            for (Member member : members) {
+                install(member);
+                used.recordAsOriginal(member.name());
+                store.engine().find(member.keptName()).ifPresent(volume -> kept.add(volume.name()));
+            }
+            return kept;
+        });
+    }
+
+    private Member verify(String name) throws IOException, RuntimeFailure, InterruptedException {
+        store.requireInstallable(name);
+        requireUnused(store.engine(), name);
+        SyncedCopy copy = store.find(name, command.getCopy()).orElseThrow(() -> unusable(name, "missing"));
+        SyncSeal seal = copy.seal().orElseThrow();
+        String keptName =
+                name + VolumeLines.REPLACED_INFIX + TIMESTAMP.format(Instant.ofEpochMilli(seal.getSealedAtMillis()));
+        Path location = locate(copy, List.of(name, keptName)).orElseThrow(() -> unusable(name, "missing"));
+        if (!MirrorSummary.read(location).digest().equals(seal.getOffer().getTree())) {
+            throw unusable(name, "damaged");
+        }
+        return new Member(name, keptName, copy, seal.getOffer(), location);
+    }
+
+    private Optional<Path> locate(SyncedCopy copy, List<String> volumes) throws IOException, RuntimeFailure {
+        if (copy.isAt(copy.data())) {
+            return Optional.of(copy.data());
+        }
+        for (String name : volumes) {
+            Optional<EngineVolumes.Volume> volume = store.engine().find(name);
+            if (volume.isPresent() && copy.isAt(VolumeDirectory.of(volume.get()).path())) {
+                return Optional.of(VolumeDirectory.of(volume.get()).path());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private IOException unusable(String name, String condition) {
+        return new IOException("the recorded copy of volume " + name + " is " + condition
+                + "; restore a backup, or import what remains in "
+                + store.root().resolve(name));
+    }
+
+    private void install(Member member) throws IOException, RuntimeFailure {
+        EngineVolumes engine = store.engine();
+        if (member.offer().getAbsent() && engine.find(member.name()).isEmpty()) {
+            return;
+        }
+        var labels = Pairs.fromMessages(member.offer().getLabelsList());
+        var target = VolumeDirectory.of(engine.ensure(member.name(), labels, Map.of()));
+        if (!member.location().equals(member.copy().data())) {
+            finishInterrupted(member.location(), target);
+            return;
+        }
+        StagedCopy staged = StagedCopy.existing(member.location());
+        if (target.isEmpty() || command.getReplaceList().contains(member.name())) {
+            staged.activate(target);
+            return;
+        }
+        labels.keySet().retainAll(Set.of(Namespace.LABEL));
+        var kept = VolumeDirectory.of(engine.ensure(member.keptName(), labels, Map.of()));
+        if (!kept.isEmpty()) {
+            throw new IOException("volume " + member.keptName() + " already has data; export and remove it");
+        }
+        try {
+            staged.activateKeeping(target, kept);
+        } finally {
+            // A failed exchange takes the directory away, and the next attempt needs it.
+            Files.createDirectories(kept.path());
+        }
+    }
+
+    private static void finishInterrupted(Path location, VolumeDirectory target) throws IOException {
+        if (!location.equals(target.path())) {
+            FileSystemCalls.exchange(location, target.path());
+        }
+        FileSystemCalls.syncFileSystem(target.path());
+    }
+
+    static void requireUnused(EngineVolumes engine, String name) throws IOException, RuntimeFailure {
+        for (var container : engine.mountingContainers(name)) {
+            if (container.running()) {
+                throw new IOException(
+                        "volume " + name + " is in use by container " + container.name() + "; stop it first");
+            }
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.stackctl.node.volume.sync;
+
+import io.stackctl.node.agent.volume.UsedVolumes;
+import io.stackctl.node.agent.volume.VolumeDirectory;
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.volume.mirror.ConsistentCopy;
+import io.stackctl.node.volume.mirror.Mirror;
+import io.stackctl.node.volume.mirror.MirrorCache;
+import io.stackctl.node.volume.mirror.MirrorSet;
+import io.stackctl.node.volume.mirror.MirrorSummary;
+import io.stackctl.volume.VolumeCondition;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.SyncOffer;
+import io.stackctl.wire.proto.SyncSend;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The sending end of a sync. Rsync reads only mirrors, which no container can change while it runs. */
+public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVolumes used, MirrorCache cache) {
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+
+    public void send(List<String> volumes, SyncSend.Pass pass, SyncTunnel tunnel)
+            throws IOException, RuntimeFailure, InterruptedException {
+        Rsync.requireInstalled();
+        Map<String, Path> directories = directories(volumes, pass);
+        MirrorSet set = cache.acquire(engine, directories, MirrorCache.Use.SYNC);
+        try {
+            var _ = cache.requireRoomToFill(set);
+            Map<String, MirrorSummary> summaries = set.scratch().runWithSpaceCheck(() -> update(set, pass));
+            if (!directories(volumes, pass).equals(directories)) {
+                throw new IOException("a volume was created or removed during the copy");
+            }
+            for (String name : volumes) {
+                Mirror mirror = set.mirrors().get(name);
+                if (mirror == null) {
+                    tunnel.send(SyncOffer.newBuilder()
+                            .setAbsent(true)
+                            .setEmpty(true)
+                            .build()
+                            .toByteString());
+                    // Closing the tunnel before the target has confirmed this could drop the offer.
+                    var _ = tunnel.receive();
+                } else {
+                    sendVolume(mirror, offer(name, mirror, Objects.requireNonNull(summaries.get(name))), tunnel);
+                }
+            }
+            requireStoppedIfFinal(volumes, pass);
+        } finally {
+            set.markSynced();
+            cache.release(set);
+        }
+        if (pass == SyncSend.Pass.FINAL) {
+            // The services are stopped, so the move does not wait for this.
+            Thread.ofPlatform().daemon().name("sync-cleanup").start(() -> volumes.forEach(cache::discard));
+        }
+    }
+
+    /** Omits the volumes that no task has created yet. Fails if one was lost, so that its standby keeps the data. */
+    private Map<String, Path> directories(List<String> volumes, SyncSend.Pass pass) throws IOException, RuntimeFailure {
+        requireStoppedIfFinal(volumes, pass);
+        var directories = new TreeMap<String, Path>();
+        for (String name : volumes) {
+            VolumeCondition condition = used.condition(name);
+            if (condition != VolumeCondition.INTACT) {
+                throw new IOException("volume " + name
+                        + (condition == VolumeCondition.MISSING ? " has disappeared" : " was deleted and created again")
+                        + ", so it is not copied");
+            }
+            Optional<EngineVolumes.Volume> volume = engine.find(name);
+            if (volume.isPresent()) {
+                directories.put(name, SyncStore.plainDirectory(volume.get()));
+            }
+        }
+        return directories;
+    }
+
+    private void requireStoppedIfFinal(List<String> volumes, SyncSend.Pass pass) throws IOException, RuntimeFailure {
+        if (pass == SyncSend.Pass.FINAL) {
+            for (String name : volumes) {
+                CopyInstallation.requireUnused(engine, name);
+            }
+        }
+    }
+
+    private Map<String, MirrorSummary> update(MirrorSet set, SyncSend.Pass pass)
+            throws IOException, RuntimeFailure, InterruptedException {
+        var copy = new ConsistentCopy(
+                runtime,
+                engine,
+                cache.pauseLock(),
+                set.mirrors(),
+                MAX_PAUSE,
+                "use a file system with reflinks, or the application's own replication",
+                _ -> {});
+        switch (pass) {
+            case PRELIMINARY -> copy.approximate();
+            case FINAL -> copy.takeStopped();
+            case CONSISTENT, UNRECOGNIZED -> copy.take();
+        }
+        return set.finish();
+    }
+
+    private SyncOffer offer(String name, Mirror mirror, MirrorSummary summary) throws IOException, RuntimeFailure {
+        Optional<EngineVolumes.Volume> volume = engine.find(name);
+        if (volume.isEmpty() || mirror.isSourceGone()) {
+            throw new IOException("volume " + name + " was removed or replaced during the copy");
+        }
+        return SyncOffer.newBuilder()
+                .addAllLabels(Pairs.toMessages(volume.get().labels()))
+                .setTree(summary.digest())
+                .setDiskBytes(summary.diskBytes())
+                .setLargestFile(summary.largestFile())
+                .setSparse(summary.sparse())
+                .setEmpty(new VolumeDirectory(mirror.directory()).isEmpty())
+                .setIdentity(mirror.sourceIdentity())
+                .build();
+    }
+
+    private static void sendVolume(Mirror mirror, SyncOffer offer, SyncTunnel tunnel)
+            throws IOException, InterruptedException {
+        tunnel.send(offer.toByteString());
+        Path stamps = mirror.directory().resolveSibling(".stamps");
+        mirror.writeStamps(stamps);
+        try (var input = Files.newInputStream(stamps)) {
+            tunnel.sendAll(input);
+        }
+        tunnel.send(SyncTunnel.END_OF_SECTION);
+        Rsync.send(mirror.directory(), offer, tunnel);
+    }
+}
