@@ -74,6 +74,10 @@ class ClusterVolumeTransferTest {
                 tar "$@" | { head -c 4194304; while [ -e '%1$s' ]; do sleep 0.1; done; cat; }
                 """.formatted(hold));
         assertThat(tar.toFile().setExecutable(true)).isTrue();
+        // Meanwhile the source has no working rsync, so its moves fall back to tar.
+        var rsync = Files.writeString(
+                programs.resolve("rsync"), "#!/bin/sh\n[ ! -e '%s' ] && exec /usr/bin/rsync \"$@\"\n".formatted(hold));
+        assertThat(rsync.toFile().setExecutable(true)).isTrue();
         source.upgrade(Map.of("PATH", programs + ":" + System.getenv("PATH")));
         var files = Files.createDirectory(directory.resolve("files"));
         source.host().run("cd " + files + "\n" + FILES + "tar --format=posix --sparse --xattrs -cf " + archive + " .");
@@ -171,6 +175,7 @@ class ClusterVolumeTransferTest {
                 () -> hasFiles(partial.resolve("data")) || !client.isAlive());
         assertThat(client.isAlive()).as(Files.readString(output)).isTrue();
         assertThat(source.tasksRunning()).isEmpty();
+        assertThat(output).content().contains("stopped for the whole copy", "rsync");
         fault.accept(client);
         assertThat(client.waitFor(LabCluster.LIMIT.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
@@ -217,7 +222,9 @@ class ClusterVolumeTransferTest {
 
         var moved = manager.run("volume", "move", "care_data", target.name());
         assertThat(moved.code()).as(moved.all()).isZero();
-        assertThat(moved.all()).contains("Copying care_data").doesNotContain("through the leader");
+        assertThat(moved.all())
+                .contains("Copying care_data", "Copying the last changes")
+                .doesNotContain("through the leader");
         assertInUseOn(target, "care");
         assertThat(manager.good(
                                 "volume",

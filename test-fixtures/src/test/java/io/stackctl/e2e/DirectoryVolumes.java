@@ -1,5 +1,6 @@
 package io.stackctl.e2e;
 
+import io.stackctl.compose.model.Volume;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.node.docker.EngineVolumes;
 import java.io.IOException;
@@ -13,19 +14,19 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** The volumes of a fake engine, stored in a directory with Docker's layout. Each holds its test data in one file. */
-final class DirectoryVolumes implements EngineVolumes {
+public final class DirectoryVolumes implements EngineVolumes {
     private final Map<String, Volume> byName = new ConcurrentSkipListMap<>();
     private final Path root;
 
-    DirectoryVolumes(Path root) throws IOException {
+    public DirectoryVolumes(Path root) throws IOException {
         this.root = Files.createDirectories(root);
     }
 
-    void write(String name, String rows) throws IOException {
+    public void write(String name, String rows) throws IOException {
         Files.writeString(Path.of(ensure(name, Map.of(), Map.of()).mountpoint(), "rows"), rows);
     }
 
-    String read(String name) throws IOException {
+    public String read(String name) throws IOException {
         Path file = Path.of(find(name).orElseThrow().mountpoint(), "rows");
         return Files.exists(file) ? Files.readString(file) : "";
     }

@@ -221,6 +221,7 @@ public final class ControlPlane implements AutoCloseable {
         agents.start();
         notifier.start();
         backups.start();
+        volumes.start();
         images.ifPresent(ImageStorage::start);
     }
 
@@ -382,6 +383,7 @@ public final class ControlPlane implements AutoCloseable {
     public void close() {
         notifier.close();
         backups.close();
+        volumes.close();
         // Commit this node's own shutdown report, so that the next leader sees it.
         loop.flush(FLUSH_TIMEOUT);
         images.ifPresent(ImageStorage::close);

@@ -1,7 +1,6 @@
 package io.stackctl.node.volume.agent;
 
 import io.stackctl.cluster.NodeId;
-import io.stackctl.node.volume.sync.CopyInstallation;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.docker.ContainerRuntime;
@@ -9,6 +8,7 @@ import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.mirror.MirrorCache;
+import io.stackctl.node.volume.sync.CopyInstallation;
 import io.stackctl.node.volume.sync.SyncSource;
 import io.stackctl.node.volume.sync.SyncStore;
 import io.stackctl.node.volume.sync.SyncTarget;
@@ -62,7 +62,8 @@ public record SyncCommands(
                 supervise(
                         leader,
                         () -> 0,
-                        () -> reportNames(new CopyInstallation(store, used, command.getInstall()).run(volumes), leader));
+                        () -> reportNames(
+                                new CopyInstallation(store, used, command.getInstall()).run(volumes), leader));
             case LIST -> reportNames(store.volumes(), leader);
             case DISCARD -> {
                 for (String name : volumes) {

@@ -1,16 +1,20 @@
 package io.stackctl.node.volume.manager;
 
+import io.grpc.Context;
 import io.grpc.StatusException;
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.plan.Planned;
 import io.stackctl.volume.VolumeOperations;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.BiFunction;
 
@@ -25,6 +29,29 @@ public record ChangeVolumes(
 
     public Revision apply(ControlLoop loop) throws StatusException, InterruptedException {
         return Replies.await(loop.submit(this));
+    }
+
+    /** Also waits until the published state includes the changes, for a caller that reads it next. */
+    void applyAndAwait(ControlLoop loop, Publisher publisher) throws StatusException, InterruptedException {
+        Revision revision = apply(loop);
+        long deadline = System.nanoTime() + VolumeLimits.NODE_TIMEOUT.toNanos();
+        for (Revision seen = publisher.state().revision();
+                seen.compareTo(revision) < 0;
+                seen = publisher.state().revision()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw Refusals.refused("the cluster did not respond in time");
+            }
+            var _ = publisher.awaitAfter(seen, VolumeLimits.POLL_INTERVAL);
+        }
+    }
+
+    /** Returns a request that changes nothing, but is refused whenever this one would be. */
+    ChangeVolumes dryRun() {
+        return new ChangeVolumes(
+                reason,
+                operation.andThen(outcome -> outcome instanceof VolumeOperations.Outcome.Refused
+                        ? outcome
+                        : new VolumeOperations.Outcome.Accepted(List.of())));
     }
 
     @Override

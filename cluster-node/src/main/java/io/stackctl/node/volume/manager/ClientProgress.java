@@ -9,21 +9,31 @@ import io.stackctl.wire.proto.VolumeProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reports a transfer's progress to its client. {@link #check} aborts the transfer when the client has disconnected. */
 public final class ClientProgress implements AbortCheck {
-    private final Outbox<VolumeProgress> client;
+    private final Optional<Outbox<VolumeProgress>> client;
     private long lastReportNanos = System.nanoTime();
     private final List<String> deferredSteps = new ArrayList<>();
     private volatile boolean background;
 
     public ClientProgress(Outbox<VolumeProgress> client) {
+        this(Optional.of(client));
+    }
+
+    private ClientProgress(Optional<Outbox<VolumeProgress>> client) {
         this.client = client;
+    }
+
+    /** For a transfer that the leader starts by itself. */
+    static ClientProgress withoutClient() {
+        return new ClientProgress(Optional.empty());
     }
 
     @Override
     public void check() throws StatusException {
-        if (client.isClosed()) {
+        if (client.isPresent() && client.get().isClosed()) {
             throw disconnected();
         }
     }
@@ -72,15 +82,19 @@ public final class ClientProgress implements AbortCheck {
      * Reports the number of bytes copied, without blocking: a client that does not read must not slow the copy down.
      */
     public void reportCopied(long bytes, long expected) throws InterruptedException {
+        if (client.isEmpty()) {
+            return;
+        }
         if (!background && System.nanoTime() - lastReportNanos >= VolumeLimits.PROGRESS_INTERVAL.toNanos()) {
             lastReportNanos = System.nanoTime();
             var copied = VolumeBytesCopied.newBuilder().setBytes(bytes).setExpected(expected);
-            var _ = client.send(VolumeProgress.newBuilder().setCopied(copied).build(), Duration.ZERO);
+            var _ = client.get()
+                    .send(VolumeProgress.newBuilder().setCopied(copied).build(), Duration.ZERO);
         }
     }
 
     private void send(VolumeProgress.Builder message) throws StatusException, InterruptedException {
-        if (!client.send(message.build(), VolumeLimits.CLIENT_STALL_TIMEOUT)) {
+        if (client.isPresent() && !client.get().send(message.build(), VolumeLimits.CLIENT_STALL_TIMEOUT)) {
             throw disconnected();
         }
     }

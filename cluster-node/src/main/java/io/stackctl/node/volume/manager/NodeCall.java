@@ -54,15 +54,22 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
     }
 
     public void send(ExecInput.Builder input) throws StatusException, InterruptedException {
+        if (!offer(input)) {
+            requireRunning();
+        }
+    }
+
+    /** Returns false if the command has ended. Unlike {@link #send}, it may be called while another thread receives. */
+    boolean offer(ExecInput.Builder input) throws StatusException, InterruptedException {
         abortCheck.check();
         awaitReady(VolumeLimits.NODE_STALL_TIMEOUT);
         synchronized (this) {
             if (!ended) {
                 node.orElseThrow().onNext(input.build());
-                return;
+                return true;
             }
         }
-        requireRunning();
+        return false;
     }
 
     /** Fails if the command has ended, with the node's refusal if there is one. */
@@ -84,9 +91,8 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
             if (output != null) {
                 requestNext();
                 if (output.hasRefused()) {
-                    throw Status.FAILED_PRECONDITION
-                            .withDescription("node " + hostname + ": " + output.getRefused())
-                            .asException();
+                    String reason = "node " + hostname + ": " + output.getRefused();
+                    throw output.getSyncImpossible() ? new SyncImpossible(reason) : Refusals.refused(reason);
                 }
                 return output.hasExitCode() ? Optional.empty() : Optional.of(output);
             }

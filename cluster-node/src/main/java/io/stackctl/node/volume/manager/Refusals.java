@@ -2,6 +2,7 @@ package io.stackctl.node.volume.manager;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** The errors of the volume commands. */
@@ -16,6 +17,12 @@ public final class Refusals {
 
     public static StatusException refused(String reason) {
         return Status.FAILED_PRECONDITION.withDescription(reason).asException();
+    }
+
+    static String reason(StatusException failure) {
+        return Objects.requireNonNullElse(
+                failure.getStatus().getDescription(),
+                failure.getStatus().getCode().name());
     }
 
     public static String requireValidName(String name) throws StatusException {

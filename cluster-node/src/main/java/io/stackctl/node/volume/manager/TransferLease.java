@@ -5,18 +5,11 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
-import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Phase;
-import io.stackctl.cluster.Task;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
-import io.stackctl.schedule.Constraints;
-import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeOperations.Outcome;
-import io.stackctl.volume.VolumeReasons;
-import io.stackctl.volume.VolumeUsers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,10 +38,8 @@ final class TransferLease implements AbortCheck, AutoCloseable {
     private final ClientProgress client;
     private final NodeId target;
     private final List<String> volumes;
+    private final AffectedServices affected;
     private final Thread renewer = Thread.ofVirtual().name("volume-lease").unstarted(this::keepRenewed);
-
-    /** The services that were running, and should run on the target afterwards. */
-    private final Set<String> servicesToRestart = new TreeSet<>();
 
     private volatile Optional<StatusException> failure = Optional.empty();
     private boolean started;
@@ -59,6 +50,7 @@ final class TransferLease implements AbortCheck, AutoCloseable {
         this.client = client;
         this.target = target;
         this.volumes = List.copyOf(volumes);
+        this.affected = new AffectedServices(publisher, client, target);
     }
 
     /**
@@ -68,7 +60,7 @@ final class TransferLease implements AbortCheck, AutoCloseable {
      * @param nonEmptyVolumes the volumes that have data on the target
      */
     void begin(Optional<NodeId> source, Set<String> nonEmptyVolumes) throws StatusException, InterruptedException {
-        recordAffectedServices(publisher.state(), source.orElse(target));
+        affected.find(publisher.state(), volumes, source.orElse(target));
         var name = volumes.getFirst();
         started = true;
         apply(
@@ -121,50 +113,6 @@ final class TransferLease implements AbortCheck, AutoCloseable {
                         "the services that mount the volume changed while the transfer was starting; run the command again");
     }
 
-    private void recordAffectedServices(ClusterState state, NodeId source)
-            throws StatusException, InterruptedException {
-        var users = VolumeUsers.of(state);
-        var node = state.nodes().get(target);
-        var excluded = new TreeSet<String>();
-        var pinned = new TreeSet<String>();
-        for (var volume : volumes) {
-            for (var user : users.of(volume)) {
-                if (user.mount().pinsToNode() && !user.derived()) {
-                    if (node.filter(Constraints.allowed(user.spec().placement()))
-                            .isEmpty()) {
-                        excluded.add(user.spec().name());
-                    } else if (!user.spec().mode().job()) {
-                        pinned.add(user.spec().name());
-                    }
-                }
-            }
-            VolumeOperations.tasks(state, volume, source::equals)
-                    .filter(Task::shouldRun)
-                    .map(task -> state.spec(task.spec()).name())
-                    .filter(pinned::contains)
-                    .forEach(servicesToRestart::add);
-            // Tasks that wait for the volume have no node yet.
-            state.tasks()
-                    .values()
-                    .filter(task -> task.shouldRun() && task.node().isEmpty())
-                    .map(task -> state.spec(task.spec()).name())
-                    .filter(pinned::contains)
-                    .forEach(servicesToRestart::add);
-        }
-        var hostname = VolumeReasons.name(state, target);
-        for (var service : excluded) {
-            client.warn("the placement constraints of service " + service + " exclude node " + hostname
-                    + "; its tasks cannot use the volume there until you change them");
-        }
-        if (node.filter(known -> known.availability() != Node.Availability.ACTIVE)
-                .isPresent()) {
-            client.warn("node " + hostname + " is not active; no task starts there until you run"
-                    + " `stackctl node update --availability active " + VolumeRemedies.nodeArgument(state, target)
-                    + "`");
-            servicesToRestart.clear();
-        }
-    }
-
     private void keepRenewed() {
         try {
             while (true) {
@@ -204,70 +152,19 @@ final class TransferLease implements AbortCheck, AutoCloseable {
         failure = Optional.empty();
         LOG.info("{}", result);
         client.reportCommitted(result);
-        if (detach || servicesToRestart.isEmpty()) {
-            return;
-        }
-        client.reportStep("Starting " + String.join(", ", servicesToRestart));
-        long deadline = System.nanoTime() + VolumeLimits.START_TIMEOUT.toNanos();
-        for (var service : servicesToRestart) {
-            while (isStarting(publisher.state(), service)) {
-                var missing = missingVolume(publisher.state(), service);
-                if (missing.isPresent()) {
-                    client.warn("service " + service + " still waits: " + missing.get());
-                    break;
-                }
-                sleepOrTimeOut(
-                        deadline,
-                        "service " + service + " is not running yet; see `stackctl service ps " + service + "`");
-            }
+        if (!detach) {
+            affected.awaitRunning();
         }
     }
 
-    /**
-     * Returns the reason if a task on the target waits for another of its volumes, such as after the loss of the
-     * engine's data directory.
-     */
-    private Optional<String> missingVolume(ClusterState state, String service) {
-        return state.tasks()
-                .values()
-                .filter(task -> task.node().equals(Optional.of(target))
-                        && state.spec(task.spec()).name().equals(service))
-                .flatMap(task -> task.volumeWait().stream())
-                .findFirst();
-    }
-
-    private boolean isStarting(ClusterState state, String service) {
-        var tasks = state.tasks()
-                .values()
-                .filter(task -> state.spec(task.spec()).name().equals(service))
-                .toList();
-        boolean expected = state.services()
-                .values()
-                .anyMatch(
-                        candidate -> candidate.name().equals(service) && !candidate.removing() && !candidate.stopped());
-        return expected
-                && tasks.stream()
-                        .noneMatch(task -> task.shouldRun()
-                                && task.phase() == Phase.RUNNING
-                                && task.node().equals(Optional.of(target)));
-    }
-
-    private void sleepOrTimeOut(long deadline, String timeoutMessage) throws StatusException, InterruptedException {
-        check();
-        if (System.nanoTime() - deadline > 0) {
-            throw Refusals.refused(timeoutMessage);
-        }
-        TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL_INTERVAL.toNanos());
+    AffectedServices affected() {
+        return affected;
     }
 
     private void apply(String step, BiFunction<ClusterState, Instant, Outcome> operation)
             throws StatusException, InterruptedException {
-        var revision = new ChangeVolumes(step + " the transfer of volume " + volumes.getFirst(), operation).apply(loop);
-        long deadline = System.nanoTime() + VolumeLimits.NODE_TIMEOUT.toNanos();
-        // Wait until the published state includes this step, because the next steps read that state.
-        while (publisher.state().revision().compareTo(revision) < 0) {
-            sleepOrTimeOut(deadline, "the cluster did not respond in time");
-        }
+        new ChangeVolumes(step + " the transfer of volume " + volumes.getFirst(), operation)
+                .applyAndAwait(loop, publisher);
     }
 
     /** Abandons the transfer unless it was committed. */

@@ -43,5 +43,27 @@ final class VolumeLimits {
     /** How often progress is reported. */
     static final Duration PROGRESS_INTERVAL = Duration.ofMillis(250);
 
+    /** How many standby copies may run at once. Switchovers and promotions each have the same limits, so copies cannot delay them. */
+    static final int MAX_STANDBY_JOBS = 16;
+
+    static final int MAX_STANDBY_JOBS_PER_NODE = 4;
+
+    /** How often the leader looks for standby work, unless the cluster is large. */
+    static final Duration STANDBY_POLL_INTERVAL = Duration.ofMillis(250);
+
+    /** How many times a move copies before it stops the tasks. */
+    static final int MAX_PRELIMINARY_PASSES = 4;
+
+    /** After a pass that took less than this, a move stops the tasks. */
+    static final Duration SHORT_PASS = Duration.ofSeconds(2);
+
+    /** After the source of a sync has failed, how long its target may take to report that it was the cause. */
+    static final Duration CAUSE_TIMEOUT = Duration.ofMillis(500);
+
+    /** How often a node is checked for unneeded synced copies although nothing has changed. */
+    static final Duration CLEANUP_INTERVAL = Duration.ofHours(1);
+
+    static final Duration CLEANUP_RETRY_INTERVAL = Duration.ofSeconds(15);
+
     private VolumeLimits() {}
 }

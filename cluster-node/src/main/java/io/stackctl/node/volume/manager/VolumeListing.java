@@ -9,6 +9,7 @@ import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
+import io.stackctl.standby.StandbyStatus;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeNames;
 import io.stackctl.volume.VolumeReasons;
@@ -16,9 +17,15 @@ import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.ListVolumesReply;
+import io.stackctl.wire.proto.ListedFailover;
+import io.stackctl.wire.proto.ListedStandby;
 import io.stackctl.wire.proto.ListedVolume;
 import io.stackctl.wire.proto.ListedVolumeCopy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -48,20 +55,24 @@ public final class VolumeListing {
                 locations.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(nodes));
         var users = VolumeUsers.of(state);
         var reply = ListVolumesReply.newBuilder();
+        Instant now = Collections.max(List.of(Instant.now(), state.at()));
+        var standbys = StandbyStatus.all(state, now);
         results.failures().values().forEach(reply::addWarnings);
         locations.forEach((name, nodes) -> {
-            if (!nodes.isEmpty() && (requested.isEmpty() || requested.contains(name))) {
+            StandbyStatus standby = standbys.get(name);
+            if ((!nodes.isEmpty() || standby != null) && (requested.isEmpty() || requested.contains(name))) {
                 var copies = nodes.stream()
                         .map(node -> copy(state, results, name, node, hostDirectoryEntry(users, name)))
                         .map(copy -> isAwaited(copy, awaitedVolumes.getOrDefault(name, new TreeSet<>()))
                                 ? copy.toBuilder().setStatus("current").build()
                                 : copy)
                         .toList();
-                reply.addVolumes(ListedVolume.newBuilder()
+                var volume = ListedVolume.newBuilder()
                         .setName(name)
                         .setStack(stack(state, users, name, copies))
                         .addAllServices(users.names(name))
-                        .addAllCopies(copies));
+                        .addAllCopies(copies);
+                reply.addVolumes(standby == null ? volume : volume.setStandby(standby(state, standby, now)));
             }
         });
         return reply.build();
@@ -81,6 +92,25 @@ public final class VolumeListing {
                                 .computeIfAbsent(name, _ -> new TreeSet<>())
                                 .add(task.node().orElseThrow())));
         return awaitedVolumes;
+    }
+
+    private static ListedStandby.Builder standby(ClusterState state, StandbyStatus status, Instant now) {
+        var listed = ListedStandby.newBuilder()
+                .setState(status.state().name().toLowerCase(Locale.ROOT))
+                .setAutomatic(status.automatic())
+                .setError(status.error())
+                .addAllGroup(status.group());
+        status.node().ifPresent(node -> listed.setNodeId(node.value()).setHostname(VolumeReasons.name(state, node)));
+        status.dataAt()
+                .ifPresent(time -> listed.setDataAtMillis(time.toEpochMilli())
+                        .setAgeMillis(Duration.between(time, now).toMillis()));
+        status.lastFailover()
+                .ifPresent(last -> listed.setLastFailover(ListedFailover.newBuilder()
+                        .setFrom(VolumeReasons.name(state, last.from()))
+                        .setTo(VolumeReasons.name(state, last.to()))
+                        .setDataAtMillis(last.dataAt().toEpochMilli())
+                        .setAtMillis(last.at().toEpochMilli())));
+        return listed;
     }
 
     private static boolean isAwaited(ListedVolumeCopy copy, SortedSet<NodeId> awaitedOn) {

@@ -15,9 +15,13 @@ import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.ExecRequest;
 import io.stackctl.wire.proto.ExecStart;
 import io.stackctl.wire.proto.ManagerMessage;
+import io.stackctl.wire.proto.SyncCommand;
 import io.stackctl.wire.proto.VolumeCommand;
+import io.stackctl.wire.proto.VolumePeer;
 import io.stackctl.wire.proto.VolumeQuery;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,6 +42,9 @@ public final class VolumeNodes {
 
     /** An agent can exchange volume data directly with other agents if it supports at least this log format. */
     private static final int DIRECT_TRANSFER_FORMAT = 8;
+
+    /** An agent has the commands on synced copies if it supports at least this log format. */
+    private static final int SYNC_FORMAT = 9;
 
     private final Publisher publisher;
     private final AgentService agents;
@@ -66,6 +73,9 @@ public final class VolumeNodes {
                 && session.maxLogFormat() < BackupSources.HOST_DIRECTORY_FORMAT) {
             throw Refusals.refused(
                     "the daemon on node " + hostname + " is too old to restore a host directory; upgrade it");
+        }
+        if (command.hasSync() && session.maxLogFormat() < SYNC_FORMAT) {
+            throw new SyncImpossible("the daemon on node " + hostname + " is too old to copy a volume that is in use");
         }
         var id = UUID.randomUUID().toString();
         // Also check that the node's session is still open, because the command stream does not detect a network
@@ -158,6 +168,41 @@ public final class VolumeNodes {
         return agents.session(node)
                 .filter(session -> session.maxLogFormat() >= DIRECT_TRANSFER_FORMAT)
                 .isPresent();
+    }
+
+    /** Empty if the node is not connected, or is too old to have synced copies. */
+    Optional<AgentSession> syncSession(NodeId node) {
+        return agents.session(node).filter(session -> session.maxLogFormat() >= SYNC_FORMAT);
+    }
+
+    VolumePeer.Builder peer(NodeId node, String token) {
+        return VolumePeer.newBuilder()
+                .setNodeId(node.value())
+                .setHostname(VolumeReasons.name(publisher.state(), node))
+                .setToken(token);
+    }
+
+    String address(NodeId node) {
+        return publisher
+                .state()
+                .nodes()
+                .get(node)
+                .map(known -> known.status().address())
+                .orElse("");
+    }
+
+    /** Lists, installs or discards synced copies, and returns the names of the volumes that the node reports. */
+    List<String> run(NodeId node, SyncCommand.Builder command, AbortCheck abortCheck)
+            throws StatusException, InterruptedException {
+        var names = new ArrayList<String>();
+        try (var call = open(node, VolumeCommand.newBuilder().setSync(command), abortCheck)) {
+            for (var output = call.receive(); output.isPresent(); output = call.receive()) {
+                if (output.get().hasVolume() && names.size() < VolumeLimits.MAX_VOLUMES_PER_NODE) {
+                    names.add(output.get().getVolume().getName());
+                }
+            }
+        }
+        return names;
     }
 
     boolean isConnected(NodeId node) {

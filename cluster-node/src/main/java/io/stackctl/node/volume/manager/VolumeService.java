@@ -22,6 +22,7 @@ import io.stackctl.wire.proto.ImportVolumePart;
 import io.stackctl.wire.proto.ListVolumesReply;
 import io.stackctl.wire.proto.ListVolumesRequest;
 import io.stackctl.wire.proto.MoveVolumeRequest;
+import io.stackctl.wire.proto.PromoteVolumeRequest;
 import io.stackctl.wire.proto.VolumeArchivePart;
 import io.stackctl.wire.proto.VolumeChangedReply;
 import io.stackctl.wire.proto.VolumeCommand;
@@ -35,12 +36,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves the {@code volume} commands. */
-public final class VolumeService extends VolumesGrpc.VolumesImplBase {
+public final class VolumeService extends VolumesGrpc.VolumesImplBase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeService.class);
 
     private final Publisher publisher;
     private final ControlLoop loop;
     private final VolumeNodes nodes;
+    private final SyncReservations reservations = new SyncReservations();
+    private final SyncCleanup cleanup;
+    private final StandbyScheduler standbys;
     private final StreamingCalls streams = new StreamingCalls(
             VolumeLimits.MAX_STREAMS, "the cluster is already transferring " + VolumeLimits.MAX_STREAMS + " volumes");
 
@@ -48,6 +52,18 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
         this.publisher = publisher;
         this.loop = loop;
         this.nodes = new VolumeNodes(publisher, agents, broker);
+        this.cleanup = new SyncCleanup(publisher, loop, nodes, reservations);
+        this.standbys = new StandbyScheduler(publisher, loop, nodes, reservations, cleanup);
+    }
+
+    /** Starts to maintain the standbys whenever this manager is the leader. */
+    public void start() {
+        standbys.start();
+    }
+
+    @Override
+    public void close() {
+        standbys.close();
     }
 
     @Override
@@ -77,7 +93,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                                     .orElseGet(() -> new VolumeOperations.Outcome.Accepted(List.of())))
                     .apply(loop);
             // The volume's record in the cluster state is removed last, so that it remains if deleting the data fails.
-            if (publisher.state().nodes().contains(node)) {
+            if (publisher.state().nodes().contains(node) && !isUnreachableStandby(name, node)) {
                 try (var call = nodes.open(node, VolumeCommand.newBuilder().setRemove(name), () -> {})) {
                     call.finish();
                 }
@@ -95,6 +111,14 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                     .apply(loop);
             return VolumeChangedReply.getDefaultInstance();
         });
+    }
+
+    /** Such a standby can be given up, because the cleanup deletes its files when its node returns. */
+    private boolean isUnreachableStandby(String name, NodeId node) {
+        var state = publisher.state();
+        return !nodes.isConnected(node)
+                && !VolumeSync.standbysOn(state, List.of(name), node).isEmpty()
+                && !state.volumes().get(name).orElseThrow().copies().containsKey(node);
     }
 
     /**
@@ -205,7 +229,13 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
         streams.start(client, () -> transfer(client).move(request));
     }
 
+    @Override
+    public void promoteVolume(PromoteVolumeRequest request, StreamObserver<VolumeProgress> observer) {
+        var client = new Outbox<>((ServerCallStreamObserver<VolumeProgress>) observer);
+        streams.start(client, () -> new ManualPromotion(publisher, loop, new ClientProgress(client)).run(request));
+    }
+
     private VolumeTransfer transfer(Outbox<VolumeProgress> client) {
-        return new VolumeTransfer(publisher, loop, nodes, new ClientProgress(client));
+        return new VolumeTransfer(publisher, loop, nodes, reservations, cleanup, new ClientProgress(client));
     }
 }

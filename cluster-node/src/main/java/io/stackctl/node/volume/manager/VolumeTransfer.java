@@ -7,19 +7,21 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Task;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.standby.StandbyTargets;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.ExecEndOfInput;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.MoveVolumeRequest;
 import io.stackctl.wire.proto.VolumeCommand;
 import io.stackctl.wire.proto.VolumeDigest;
-import io.stackctl.wire.proto.VolumePeer;
 import io.stackctl.wire.proto.VolumeQuery;
 import io.stackctl.wire.proto.VolumeRead;
 import io.stackctl.wire.proto.VolumeWrite;
@@ -27,18 +29,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Copies volumes to a node, from another node or from the client. It stops the tasks, copies and verifies the data,
  * swaps it into the volume, and commits the new location.
  */
-record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, ClientProgress client) {
+record VolumeTransfer(
+        Publisher publisher,
+        ControlLoop loop,
+        VolumeNodes nodes,
+        SyncReservations reservations,
+        SyncCleanup cleanup,
+        ClientProgress client) {
     void move(MoveVolumeRequest request) throws StatusException, InterruptedException {
         var state = publisher.state();
         var name = Refusals.requireValidName(request.getName());
         var lookup = new VolumeLookup(state, nodes, name);
-        var to = lookup.resolveNode(request.getTo());
+        var to = target(request, lookup);
         if (request.getUseExisting()
                 && request.getFrom().isEmpty()
                 && (lookup.currentNodes().contains(to)
@@ -66,11 +73,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
             client.reportCommitted("Volume " + name + " is already on node " + source);
             return;
         }
-        var volumes = new ArrayList<>(List.of(name));
-        VolumeOperations.group(state, name, from).stream()
-                .map(LocalVolume::name)
-                .filter(other -> !other.equals(name))
-                .forEach(volumes::add);
+        var volumes = LiveMove.group(state, name, from);
         if (volumes.size() > 1) {
             client.reportStep("Also moving " + String.join(", ", volumes.subList(1, volumes.size()))
                     + ", which the same tasks mount");
@@ -80,6 +83,24 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         } else {
             copy(request, from, to, volumes);
         }
+    }
+
+    private static NodeId target(MoveVolumeRequest request, VolumeLookup lookup) throws StatusException {
+        if (!request.getTo().isEmpty()) {
+            return lookup.resolveNode(request.getTo());
+        }
+        if (request.getUseExisting() || request.getReplace()) {
+            throw Refusals.refused("name the target node to use --use-existing or --replace");
+        }
+        return StandbyTargets.forMove(lookup.state(), lookup.volume(), source(request, lookup))
+                .orElseThrow(() -> Refusals.refused("no other node is active and able to run the services of volume "
+                        + lookup.volume() + "; name the target node"));
+    }
+
+    static String movedMessage(ClusterState state, List<String> volumes, NodeId from, NodeId to) {
+        return "Moved " + String.join(", ", volumes) + " to node " + VolumeReasons.name(state, to)
+                + ". The old copy stays until you run: stackctl volume rm --node "
+                + VolumeRemedies.nodeArgument(state, from) + " " + String.join(" ", volumes);
     }
 
     /** Of several copies, {@code --use-existing} replaces the one that has disappeared. */
@@ -103,18 +124,11 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
 
     private void recordLocation(String name, NodeId node) throws StatusException, InterruptedException {
         var located = new Change.PutVolume(LocalVolume.named(name).with(node, LocalVolume.Copy.CURRENT));
-        var revision = new ChangeVolumes(
+        new ChangeVolumes(
                         "record the location of volume " + name,
                         (state, _) -> new VolumeOperations.Outcome.Accepted(
                                 canRecord(state, name) ? List.of(located) : List.of()))
-                .apply(loop);
-        long deadline = System.nanoTime() + VolumeLimits.NODE_TIMEOUT.toNanos();
-        while (publisher.state().revision().compareTo(revision) < 0) {
-            if (System.nanoTime() - deadline > 0) {
-                throw Refusals.refused("the cluster did not respond in time");
-            }
-            TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL_INTERVAL.toNanos());
-        }
+                .applyAndAwait(loop, publisher);
     }
 
     /** Accepts the copy at the volume's current location, which may have replaced a copy that disappeared. */
@@ -155,11 +169,66 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
             throws StatusException, InterruptedException {
         var state = publisher.state();
         var target = NodeCopies.query(state, nodes, to, volumes, false, client);
-        if (!request.getReplace()) {
-            target.requireNoData("overwrite it with --replace, or switch to it without copying with --use-existing");
+        // The cluster chose such a target, so an old copy there is set aside instead of blocking the move.
+        boolean setsAside = request.getTo().isEmpty()
+                || !VolumeSync.standbysOn(state, volumes, to).isEmpty();
+        if (!setsAside) {
+            requireWritable(request, target);
         }
         var source = NodeCopies.query(state, nodes, from, volumes, true, client);
         var _ = source.require(request.getName());
+        boolean inUse = volumes.stream()
+                .flatMap(name -> VolumeOperations.tasks(state, name, from::equals))
+                .anyMatch(Task::shouldRun);
+        if (inUse || setsAside) {
+            List<String> replace = volumes.stream()
+                    .filter(name -> request.getReplace() || (!setsAside && target.isIncomplete(name)))
+                    .toList();
+            long size = source.found().values().stream()
+                    .mapToLong(EngineVolumeMessage::getSize)
+                    .sum();
+            Optional<AffectedServices> moved =
+                    moveLive(new LiveMove(publisher, loop, nodes, client, volumes, from, to), size, replace);
+            if (moved.isPresent()) {
+                if (!request.getDetach()) {
+                    moved.get().awaitRunning();
+                }
+                return;
+            }
+        }
+        requireWritable(request, target);
+        moveAsArchives(request, source, target, volumes);
+    }
+
+    private static void requireWritable(MoveVolumeRequest request, NodeCopies target) throws StatusException {
+        if (!request.getReplace()) {
+            target.requireNoData("overwrite it with --replace, or switch to it without copying with --use-existing");
+        }
+    }
+
+    /** Returns empty, before any task is stopped, if the nodes cannot sync the volumes. */
+    private Optional<AffectedServices> moveLive(LiveMove move, long size, List<String> replace)
+            throws StatusException, InterruptedException {
+        move.requireAllowed();
+        try (var _ = reservations.reserve(move.volumes(), client)) {
+            VolumeSync sync;
+            try {
+                sync = move.prepare(size, client);
+            } catch (SyncImpossible impossible) {
+                client.warn("the services are stopped for the whole copy: " + Refusals.reason(impossible));
+                return Optional.empty();
+            }
+            return Optional.of(move.complete(sync, replace));
+        } finally {
+            cleanup.request(move.to());
+        }
+    }
+
+    private void moveAsArchives(MoveVolumeRequest request, NodeCopies source, NodeCopies target, List<String> volumes)
+            throws StatusException, InterruptedException {
+        var state = source.state();
+        var from = source.node();
+        var to = target.node();
         var writers = new ArrayList<NodeCall>();
         try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
             lease.begin(Optional.of(from), target.nonEmptyVolumes());
@@ -181,13 +250,8 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
                 var read = VolumeRead.newBuilder().setName(name).setTree(true);
                 if (nodes.supportsDirectTransfer(from) && nodes.supportsDirectTransfer(to)) {
                     var token = UUID.randomUUID().toString();
-                    var address = publisher
-                            .state()
-                            .nodes()
-                            .get(to)
-                            .map(node -> node.status().address());
-                    write.setSender(peer(from, token));
-                    read.setReceiver(peer(to, token).setAddress(address.orElse("")));
+                    write.setSender(nodes.peer(from, token));
+                    read.setReceiver(nodes.peer(to, token).setAddress(nodes.address(to)));
                 }
                 var writer = nodes.open(to, VolumeCommand.newBuilder().setWrite(write), lease);
                 writers.add(writer);
@@ -198,22 +262,10 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
                 verify(name, send(read, original.getSize(), from, writer, lease), writer);
             }
             activate(writers, lease);
-            lease.commit(
-                    "Moved " + String.join(", ", volumes) + " to node " + target.hostname()
-                            + ". The old copy stays until you" + " run: stackctl volume rm --node "
-                            + VolumeRemedies.nodeArgument(state, from)
-                            + " " + String.join(" ", volumes),
-                    request.getDetach());
+            lease.commit(movedMessage(state, volumes, from, to), request.getDetach());
         } finally {
             writers.forEach(NodeCall::close);
         }
-    }
-
-    private VolumePeer.Builder peer(NodeId node, String token) {
-        return VolumePeer.newBuilder()
-                .setNodeId(node.value())
-                .setHostname(VolumeReasons.name(publisher.state(), node))
-                .setToken(token);
     }
 
     /**

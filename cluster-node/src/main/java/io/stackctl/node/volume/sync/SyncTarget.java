@@ -39,11 +39,11 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
         var received = new LinkedHashMap<SyncedCopy, SyncOffer>();
         for (String name : volumes) {
             SyncOffer offer = SyncOffer.parseFrom(tunnel.receive());
-            Optional<SyncedCopy> kept = store.find(name, command.getKeep());
+            Optional<SyncedCopy> kept = store.find(name, command.getKeepList());
             if (kept.isPresent()) {
                 requireNotLost(name, offer, kept.get().seal().orElseThrow().getOffer());
             }
-            SyncedCopy spare = store.spare(name, command.getKeep());
+            SyncedCopy spare = store.spare(name, command.getKeepList());
             received.put(
                     spare, offer.getAbsent() ? clear(spare, offer) : receiveVolume(name, offer, spare, kept, tunnel));
             // This tells the source that all of its messages have arrived.

@@ -18,6 +18,7 @@ import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -85,6 +86,27 @@ class MirrorTest {
         assertThat(update(Mode.LIVE).exact()).isFalse();
         assertThat(bytesRead).hasValue(3);
         assertExactCopy();
+    }
+
+    @Test
+    void stampsMarkOnlyTheFilesThatMayHaveChanged() throws Exception {
+        assumeReliableTimestamps();
+        shell("mkdir d; for f in same edited unsettled; do echo 1 >d/$f; done; touch -r d/same d/*");
+        approach();
+        mirror.writeStamps(root.resolve("before"));
+        shell("cp -a ../copy ../remote; echo 2 >d/edited; touch -r d/same d/edited");
+        approach();
+        shell("touch -r d/same d/unsettled");
+        update(Mode.PAUSED);
+        mirror.writeStamps(root.resolve("after"));
+
+        FileStamps.markOutdated(root.resolve("remote"), Optional.of(root.resolve("before")), root.resolve("after"));
+
+        var original = Files.getLastModifiedTime(root.resolve("live/d/same"));
+        assertThat(List.of("same", "edited", "unsettled"))
+                .map(name -> Files.getLastModifiedTime(root.resolve("remote/d/" + name))
+                        .equals(original))
+                .containsExactly(true, false, false);
     }
 
     @Test

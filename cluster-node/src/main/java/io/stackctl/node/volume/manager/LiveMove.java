@@ -1,0 +1,109 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.volume.VolumeOperations;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.wire.proto.SyncCommand;
+import io.stackctl.wire.proto.SyncInstall;
+import io.stackctl.wire.proto.SyncSend;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Moves volumes by copying them while their tasks run, and stops the tasks only for the last changes. The caller reserves the volumes. */
+record LiveMove(
+        Publisher publisher,
+        ControlLoop loop,
+        VolumeNodes nodes,
+        ClientProgress client,
+        List<String> volumes,
+        NodeId from,
+        NodeId to) {
+    /** The volume, followed by those that must move with it. */
+    static List<String> group(ClusterState state, String name, NodeId from) {
+        var volumes = new LinkedHashSet<>(List.of(name));
+        VolumeOperations.group(state, name, from).forEach(volume -> volumes.add(volume.name()));
+        return List.copyOf(volumes);
+    }
+
+    /** Fails if the tasks could not be stopped for the move now. */
+    void requireAllowed() throws StatusException, InterruptedException {
+        new ChangeVolumes(
+                        "check the move of volume " + volumes.getFirst(),
+                        (state, now) -> VolumeOperations.beginMove(state, volumes.getFirst(), from, to, newId(), now))
+                .dryRun()
+                .applyAndAwait(loop, publisher);
+    }
+
+    /** Copies for as long as that shortens the last pass. Changes neither the cluster state nor a volume. */
+    VolumeSync prepare(long expectedBytes, AbortCheck abortCheck) throws StatusException, InterruptedException {
+        requireAllowed();
+        ClusterState state = publisher.state();
+        var sync = new VolumeSync(state, nodes, client, volumes, from, to);
+        client.reportStep("Copying " + String.join(", ", volumes) + " from " + VolumeReasons.name(state, from) + " to "
+                + VolumeReasons.name(state, to) + " while its services run");
+        AbortCheck check = () -> {
+            abortCheck.check();
+            requireUndisturbed();
+        };
+        long previousNanos = Long.MAX_VALUE;
+        for (int pass = 1; pass <= VolumeLimits.MAX_PRELIMINARY_PASSES; pass++) {
+            long startedAt = System.nanoTime();
+            sync.run(newId(), SyncSend.Pass.PRELIMINARY, pass == 1 ? expectedBytes : 0, check);
+            long nanos = System.nanoTime() - startedAt;
+            if (nanos < VolumeLimits.SHORT_PASS.toNanos() || nanos > previousNanos / 2) {
+                break;
+            }
+            previousNanos = nanos;
+        }
+        return sync;
+    }
+
+    private void requireUndisturbed() throws StatusException {
+        for (String name : volumes) {
+            if (publisher
+                    .state()
+                    .volumes()
+                    .get(name)
+                    .filter(volume -> volume.isOn(from) && !volume.hasTransferOrRestore())
+                    .isEmpty()) {
+                throw Refusals.refused(
+                        "another operation has changed volume " + name + " during the copy; run the command again");
+            }
+        }
+    }
+
+    /**
+     * Stops the tasks, copies the rest and commits the new location.
+     *
+     * @param replace the volumes whose data on the target is deleted; that of the others is kept under a new name
+     */
+    AffectedServices complete(VolumeSync sync, List<String> replace) throws StatusException, InterruptedException {
+        NodeCopies target = NodeCopies.query(publisher.state(), nodes, to, volumes, false, client);
+        try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
+            lease.begin(Optional.of(from), target.nonEmptyVolumes());
+            client.reportStep("Copying the last changes");
+            String copy = newId();
+            sync.run(copy, SyncSend.Pass.FINAL, 0, lease);
+            lease.renew();
+            var install = SyncInstall.newBuilder().setCopy(copy).addAllReplace(replace);
+            List<String> kept = nodes.run(
+                    to, SyncCommand.newBuilder().addAllVolumes(volumes).setInstall(install), lease);
+            if (!kept.isEmpty()) {
+                client.reportStep(
+                        "Kept the previous data of node " + target.hostname() + " as " + String.join(", ", kept));
+            }
+            lease.commit(VolumeTransfer.movedMessage(target.state(), volumes, from, to), true);
+            return lease.affected();
+        }
+    }
+
+    private static String newId() {
+        return UUID.randomUUID().toString();
+    }
+}

@@ -1,0 +1,70 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.standby.StandbyOperations;
+import io.stackctl.standby.StandbyStatus;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.wire.proto.PromoteVolumeRequest;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Serves {@code volume promote}. It begins the promotion and reports its result; {@link StandbyScheduler} carries it out. */
+record ManualPromotion(Publisher publisher, ControlLoop loop, ClientProgress client) {
+    void run(PromoteVolumeRequest request) throws StatusException, InterruptedException {
+        String name = Refusals.requireValidName(request.getName());
+        String id = UUID.randomUUID().toString();
+        ClusterState before = publisher.state();
+        new ChangeVolumes(
+                        "promote the standby of volume " + name,
+                        (state, now) -> StandbyOperations.beginPromotion(state, name, request.getForce(), id, now))
+                .applyAndAwait(loop, publisher);
+        client.reportStep(
+                "Promoting the standby of " + name + " once its tasks have stopped or their leases have expired");
+        awaitEnd(name);
+
+        ClusterState after = publisher.state();
+        Optional<StandbyStatus> status = status(after, name);
+        Optional<StandbyStatus.Failover> failover = status.flatMap(StandbyStatus::lastFailover);
+        if (failover.isEmpty() || failover.equals(status(before, name).flatMap(StandbyStatus::lastFailover))) {
+            throw Refusals.refused("the standby of volume " + name + " was not promoted: "
+                    + status.map(StandbyStatus::error)
+                            .filter(error -> !error.isEmpty())
+                            .orElse("the promotion was canceled"));
+        }
+        List<String> volumes = status.orElseThrow().group();
+        client.reportCommitted("Promoted the standby of " + String.join(", ", volumes) + " on node "
+                + VolumeReasons.name(after, failover.get().to()) + ", with the data of "
+                + failover.get().dataAt().truncatedTo(ChronoUnit.SECONDS));
+        var affected = new AffectedServices(publisher, client, failover.get().to());
+        affected.find(before, volumes, failover.get().from());
+        if (!request.getDetach()) {
+            affected.awaitRunning();
+        }
+    }
+
+    private void awaitEnd(String name) throws StatusException, InterruptedException {
+        String continues = "the promotion continues; see `stackctl volume inspect " + name + "`";
+        long deadline = System.nanoTime() + VolumeLimits.STOP_TIMEOUT.toNanos();
+        while (publisher
+                .state()
+                .volumes()
+                .get(name)
+                .flatMap(LocalVolume::transfer)
+                .isPresent()) {
+            if (!loop.isLeader()) {
+                throw Refusals.refused("the leader has changed, and " + continues);
+            }
+            client.sleepOrTimeOut(deadline, "timed out, but " + continues);
+        }
+    }
+
+    private static Optional<StandbyStatus> status(ClusterState state, String name) {
+        return Optional.ofNullable(StandbyStatus.all(state, state.at()).get(name));
+    }
+}

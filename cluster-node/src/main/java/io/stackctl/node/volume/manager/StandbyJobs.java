@@ -1,0 +1,116 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.backup.BackupSchedule;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.standby.StandbyOperations;
+import io.stackctl.standby.StandbyWork;
+import io.stackctl.volume.VolumeOperations;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.wire.proto.SyncCommand;
+import io.stackctl.wire.proto.SyncInstall;
+import io.stackctl.wire.proto.SyncSend;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out one item of {@link StandbyWork} and records its result. The caller reserves the volumes. */
+record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, OptionalLong term) {
+    private static final Logger LOG = LoggerFactory.getLogger(StandbyJobs.class);
+
+    void copy(StandbyWork.CopyJob job, BooleanSupplier wanted) throws StatusException, InterruptedException {
+        String id = UUID.randomUUID().toString();
+        String subject = "the standby copy of " + job.volumes().getFirst();
+        store("begin " + subject, (state, now) -> StandbyOperations.beginCopy(state, job, id, now));
+        try {
+            new VolumeSync(
+                            publisher.state(),
+                            nodes,
+                            ClientProgress.withoutClient(),
+                            job.volumes(),
+                            job.from(),
+                            job.to())
+                    .run(id, SyncSend.Pass.CONSISTENT, 0, whileTrue(wanted));
+        } catch (StatusException | RuntimeException failure) {
+            String error = report(subject, failure, wanted);
+            store(
+                    "fail " + subject,
+                    (state, now) -> StandbyOperations.recordFailure(state, job.volumes(), job.to(), error, now));
+            return;
+        }
+        store("record " + subject, (state, now) -> StandbyOperations.recordCopy(state, job, id, now));
+    }
+
+    void install(StandbyWork.Install job, BooleanSupplier wanted) throws StatusException, InterruptedException {
+        String subject = "the promotion of " + job.volumes().getFirst();
+        var commit = new ChangeVolumes(
+                "commit " + subject, (state, now) -> StandbyOperations.commitPromotion(state, job, now));
+        commit.dryRun().applyAndAwait(loop, publisher);
+        var command = SyncCommand.newBuilder()
+                .addAllVolumes(job.volumes())
+                .setInstall(SyncInstall.newBuilder().setCopy(job.copy()));
+        List<String> kept;
+        try {
+            kept = nodes.run(job.node(), command, whileTrue(wanted));
+        } catch (StatusException | RuntimeException failure) {
+            String error = report(subject, failure, wanted);
+            store("fail " + subject, (state, now) -> StandbyOperations.failPromotion(state, job, error, now));
+            return;
+        }
+        commit.applyAndAwait(loop, publisher);
+        LOG.info(
+                "promoted the standby of {} on node {}{}",
+                String.join(", ", job.volumes()),
+                VolumeReasons.name(publisher.state(), job.node()),
+                kept.isEmpty() ? "" : ", and kept that node's previous data as " + String.join(", ", kept));
+    }
+
+    /** {@code volumes} includes all that must move with those of the job. Once the tasks stop, the job is no longer listed as due. */
+    void switchOver(StandbyWork.Switchover job, List<String> volumes, BooleanSupplier wanted)
+            throws StatusException, InterruptedException {
+        String subject = "the switchover of " + job.volumes().getFirst();
+        var move = new LiveMove(publisher, loop, nodes, ClientProgress.withoutClient(), volumes, job.from(), job.to());
+        try {
+            // Fails if a container that the cluster cannot stop mounts a volume.
+            var _ = NodeCopies.query(publisher.state(), nodes, job.from(), volumes, false, whileTrue(wanted));
+            var _ = move.complete(move.prepare(0, whileTrue(wanted)), List.of());
+        } catch (StatusException | RuntimeException failure) {
+            String error = report(subject, failure, () -> true);
+            store(
+                    "fail " + subject,
+                    (state, now) -> StandbyOperations.recordFailure(state, job.volumes(), job.to(), error, now));
+        }
+    }
+
+    /** Logs the failure and returns its text. Throws instead if the work was canceled, or is left to the next leader. */
+    private String report(String subject, Exception failure, BooleanSupplier wanted)
+            throws StatusException, InterruptedException {
+        String error =
+                Refusals.reason(failure instanceof StatusException status ? status : Replies.internal(Bug.of(failure)));
+        whileTrue(wanted).check();
+        LOG.warn("{} failed: {}", subject, BackupSchedule.errorSummary(error));
+        return error;
+    }
+
+    private AbortCheck whileTrue(BooleanSupplier wanted) {
+        return () -> {
+            if (!loop.leaderTerm().equals(term) || !wanted.getAsBoolean()) {
+                throw Refusals.refused("it was canceled by a change in the cluster");
+            }
+        };
+    }
+
+    private void store(String reason, BiFunction<ClusterState, Instant, VolumeOperations.Outcome> operation)
+            throws StatusException, InterruptedException {
+        new ChangeVolumes(reason, operation).applyAndAwait(loop, publisher);
+    }
+}

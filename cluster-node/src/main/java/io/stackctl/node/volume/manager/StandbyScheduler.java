@@ -1,0 +1,174 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.rpc.StreamingCalls;
+import io.stackctl.standby.StandbyWork;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** On the leader, starts the standby work that is due. The cluster state lists work until it is done, so a new leader continues it. */
+final class StandbyScheduler implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StandbyScheduler.class);
+
+    /** In a large cluster, a poll interval grows to this multiple of the time that the poll took, up to a limit. */
+    private static final int POLL_INTERVAL_FACTOR = 50;
+
+    private final Publisher publisher;
+    private final ControlLoop loop;
+    private final VolumeNodes nodes;
+    private final SyncReservations reservations;
+    private final SyncCleanup cleanup;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final JobQueue<StandbyWork.Install> installs = new JobQueue<>();
+    private final JobQueue<StandbyWork.Switchover> switchovers = new JobQueue<>();
+    private final JobQueue<StandbyWork.CopyJob> copies = new JobQueue<>();
+    private String lastBug = "";
+
+    StandbyScheduler(
+            Publisher publisher,
+            ControlLoop loop,
+            VolumeNodes nodes,
+            SyncReservations reservations,
+            SyncCleanup cleanup) {
+        this.publisher = publisher;
+        this.loop = loop;
+        this.nodes = nodes;
+        this.reservations = reservations;
+        this.cleanup = cleanup;
+    }
+
+    void start() {
+        threads.execute(() -> poll(VolumeLimits.STANDBY_POLL_INTERVAL, this::startDueWork));
+        threads.execute(() -> poll(VolumeLimits.STANDBY_POLL_INTERVAL.multipliedBy(4), cleanup::sweepDueNodes));
+    }
+
+    private void poll(Duration interval, StreamingCalls.Work step) {
+        long stepNanos = 0;
+        try {
+            while (!threads.isShutdown()) {
+                TimeUnit.NANOSECONDS.sleep(
+                        Math.clamp(stepNanos * POLL_INTERVAL_FACTOR, interval.toNanos(), 8 * interval.toNanos()));
+                long startedAt = System.nanoTime();
+                if (loop.isLeader() && !loop.inSafeMode()) {
+                    runCatchingFailures(step);
+                }
+                stepNanos = System.nanoTime() - startedAt;
+            }
+        } catch (InterruptedException _) {
+            // The manager is stopping.
+        }
+    }
+
+    private void startDueWork() {
+        var jobs = new StandbyJobs(publisher, loop, nodes, loop.leaderTerm());
+        ClusterState state = publisher.state();
+        Instant now = Collections.max(List.of(Instant.now(), state.at()));
+        for (var job : installs.update(StandbyWork.dueInstalls(state))) {
+            installs.tryStart(
+                    job, job.volumes(), List.of(job.node()), () -> jobs.install(job, () -> installs.isDue(job)));
+        }
+        for (var job : switchovers.update(StandbyWork.dueSwitchovers(state, now))) {
+            List<String> volumes = LiveMove.group(state, job.volumes().getFirst(), job.from());
+            switchovers.tryStart(
+                    job,
+                    volumes,
+                    List.of(job.from(), job.to()),
+                    () -> jobs.switchOver(job, volumes, () -> switchovers.isDue(job)));
+        }
+        for (var job : copies.update(StandbyWork.dueCopies(state, now))) {
+            copies.tryStart(
+                    job, job.volumes(), List.of(job.from(), job.to()), () -> jobs.copy(job, () -> copies.isDue(job)));
+        }
+    }
+
+    /** The due jobs of one kind, in the order in which they became due, so that none starves at the limits. */
+    private final class JobQueue<J> {
+        private final Set<J> due = new LinkedHashSet<>();
+        private final Map<J, List<NodeId>> running = new HashMap<>();
+
+        /** Returns the jobs that are waiting to start. */
+        synchronized List<J> update(List<J> jobs) {
+            due.retainAll(new HashSet<>(jobs));
+            due.addAll(jobs);
+            return due.stream().filter(job -> !running.containsKey(job)).toList();
+        }
+
+        synchronized boolean isDue(J job) {
+            return due.contains(job);
+        }
+
+        synchronized void tryStart(J job, List<String> volumes, List<NodeId> involved, StreamingCalls.Work work) {
+            if (running.size() >= VolumeLimits.MAX_STANDBY_JOBS
+                    || involved.stream().anyMatch(this::isAtLimit)) {
+                return;
+            }
+            Optional<SyncReservations.Reservation> reservation = reservations.tryReserve(volumes);
+            if (reservation.isEmpty()) {
+                return;
+            }
+            running.put(job, involved);
+            threads.execute(() -> {
+                try (var _ = reservation.get()) {
+                    runCatchingFailures(work);
+                } finally {
+                    finish(job);
+                }
+            });
+        }
+
+        private boolean isAtLimit(NodeId node) {
+            return running.values().stream()
+                            .filter(involved -> involved.contains(node))
+                            .count()
+                    >= VolumeLimits.MAX_STANDBY_JOBS_PER_NODE;
+        }
+
+        private synchronized void finish(J job) {
+            running.remove(job);
+            due.remove(job);
+        }
+    }
+
+    private void runCatchingFailures(StreamingCalls.Work work) {
+        Bug.catching(() -> {
+                    try {
+                        work.run();
+                    } catch (StatusException failure) {
+                        LOG.debug("standby work was canceled, or is repeated later: {}", Refusals.reason(failure));
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt();
+                    }
+                })
+                .ifPresent(this::report);
+    }
+
+    private synchronized void report(Bug bug) {
+        if (!threads.isShutdown() && !bug.cause().equals(lastBug)) {
+            lastBug = bug.cause();
+            LOG.error("cannot maintain standbys because of an internal error", bug.trace());
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

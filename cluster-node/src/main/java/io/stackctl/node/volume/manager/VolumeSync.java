@@ -1,0 +1,141 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.SyncCommand;
+import io.stackctl.wire.proto.SyncReceive;
+import io.stackctl.wire.proto.SyncSend;
+import io.stackctl.wire.proto.VolumeCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** Brings a node's synced copy of some volumes up to date, once or repeatedly. Relays the data if the nodes cannot connect. */
+final class VolumeSync {
+    private final VolumeNodes nodes;
+    private final ClientProgress client;
+    private final List<String> volumes;
+    private final NodeId from;
+    private final NodeId to;
+    private final SyncReceive.Builder receive = SyncReceive.newBuilder();
+
+    /** Later passes do not wait for a connection that has already failed. */
+    private volatile boolean relayed;
+
+    /** The caller has reserved the volumes, and {@code state} includes a write made since then, so it has the standby to keep. */
+    VolumeSync(
+            ClusterState state,
+            VolumeNodes nodes,
+            ClientProgress client,
+            List<String> volumes,
+            NodeId from,
+            NodeId to) {
+        this.nodes = nodes;
+        this.client = client;
+        this.volumes = volumes;
+        this.from = from;
+        this.to = to;
+        List<StandbyState.Copy> standbys = standbysOn(state, volumes, to);
+        standbys.stream().map(StandbyState.Copy::id).distinct().forEach(receive::addKeep);
+        receive.setSameSource(standbys.stream().noneMatch(StandbyState.Copy::outdated));
+    }
+
+    static List<StandbyState.Copy> standbysOn(ClusterState state, List<String> volumes, NodeId node) {
+        var copies = new ArrayList<StandbyState.Copy>();
+        for (String name : volumes) {
+            state.volumes()
+                    .get(name)
+                    .flatMap(LocalVolume::standby)
+                    .flatMap(StandbyState::copy)
+                    .ifPresent(copies::add);
+        }
+        copies.removeIf(copy -> !copy.node().equals(node.value()));
+        return copies;
+    }
+
+    /** Returns when the target has the verified copy on disk under the ID {@code copy}. {@code expectedBytes} is 0 if unknown. */
+    void run(String copy, SyncSend.Pass pass, long expectedBytes, AbortCheck abortCheck)
+            throws StatusException, InterruptedException {
+        String token = UUID.randomUUID().toString();
+        receive.setCopy(copy).setSender(nodes.peer(from, token));
+        var send = SyncSend.newBuilder()
+                .setPass(pass)
+                .setReceiver(nodes.peer(to, token).setAddress(relayed ? "" : nodes.address(to)));
+        try (NodeCall target = open(to, SyncCommand.newBuilder().setReceive(receive), abortCheck)) {
+            // The first report means that the target is ready for the source's connection.
+            var _ = target.next();
+            try (NodeCall source = open(from, SyncCommand.newBuilder().setSend(send), abortCheck)) {
+                awaitBoth(source, target, expectedBytes);
+            }
+        }
+    }
+
+    private NodeCall open(NodeId node, SyncCommand.Builder command, AbortCheck abortCheck)
+            throws StatusException, InterruptedException {
+        return nodes.open(node, VolumeCommand.newBuilder().setSync(command.addAllVolumes(volumes)), abortCheck);
+    }
+
+    private void awaitBoth(NodeCall source, NodeCall target, long expectedBytes)
+            throws StatusException, InterruptedException {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var ended = new ExecutorCompletionService<Boolean>(threads);
+            Future<Boolean> sending = ended.submit(() -> {
+                forward(source, target, expectedBytes);
+                return true;
+            });
+            Future<Boolean> receiving = ended.submit(() -> {
+                forward(target, source, expectedBytes);
+                return true;
+            });
+            try {
+                Future<Boolean> first = ended.take();
+                // A target that fails takes its source with it, and has the better explanation.
+                if (receiving.isDone()
+                        || first.state() == Future.State.SUCCESS
+                        || ended.poll(VolumeLimits.CAUSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS) != null) {
+                    receiving.get();
+                }
+                sending.get();
+            } catch (ExecutionException failure) {
+                if (failure.getCause() instanceof StatusException cause) {
+                    throw cause;
+                }
+                throw new IllegalStateException(failure);
+            } finally {
+                threads.shutdownNow();
+            }
+        }
+    }
+
+    private void forward(NodeCall call, NodeCall other, long expectedBytes)
+            throws StatusException, InterruptedException {
+        for (var output = call.receive(); output.isPresent(); output = call.receive()) {
+            if (output.get().hasOutput()) {
+                noteRelayed();
+                // If the other command has ended, its own thread reports why.
+                var _ = other.offer(ExecInput.newBuilder().setInput(output.get().getOutput()));
+            } else if (output.get().getCopied() > 0) {
+                client.reportCopied(output.get().getCopied(), expectedBytes);
+            }
+        }
+    }
+
+    private void noteRelayed() throws StatusException, InterruptedException {
+        if (!relayed) {
+            relayed = true;
+            for (String name : volumes) {
+                client.reportStep(
+                        "Sending " + name + " through the leader, because the nodes cannot connect to each other");
+            }
+        }
+    }
+}

@@ -1,0 +1,347 @@
+package io.stackctl.node.volume.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.e2e.DirectoryVolumes;
+import io.stackctl.e2e.InterceptedVolumes;
+import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.Privileges;
+import io.stackctl.fixtures.node.FakeRuntime;
+import io.stackctl.node.agent.volume.FileSystemCalls;
+import io.stackctl.node.agent.volume.UsedVolumes;
+import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.volume.mirror.MirrorCache;
+import io.stackctl.wire.proto.SyncInstall;
+import io.stackctl.wire.proto.SyncOffer;
+import io.stackctl.wire.proto.SyncReceive;
+import io.stackctl.wire.proto.SyncSend;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Both ends of a sync, and the installation of its copy, with real rsync. */
+class SyncTest {
+    private static final Owner OWNER = new Owner(new ClusterId("cluster"), new NodeId("source"));
+    private static final List<String> GROUP = List.of("data", "logs");
+
+    private final DirectoryVolumes source;
+    private final DirectoryVolumes target;
+    private final UsedVolumes used;
+    private final SyncStore store;
+    private final MirrorCache cache = new MirrorCache();
+    private final AtomicLong sentBytes = new AtomicLong();
+    private Link link = message -> message;
+
+    /** What happens to the source's messages. */
+    private interface Link {
+        ByteString carry(ByteString message) throws IOException;
+    }
+
+    private record Pipe(BlockingQueue<ByteString> in, BlockingQueue<ByteString> out, Link link) implements SyncTunnel {
+        @Override
+        public void send(ByteString message) throws IOException, InterruptedException {
+            out.put(link.carry(message));
+        }
+
+        @Override
+        public ByteString receive() throws InterruptedException {
+            return in.take();
+        }
+    }
+
+    SyncTest(@TempDir Path root) throws Exception {
+        source = new DirectoryVolumes(root.resolve("source/volumes"));
+        target = new DirectoryVolumes(root.resolve("target/volumes"));
+        used = new UsedVolumes(root.resolve("used"), Optional.of(source));
+        store = SyncStore.of(target, new NodeId("target"));
+        source.ensure("data", Map.of("kind", "rows"), Map.of());
+        write(source, "one");
+    }
+
+    @BeforeAll
+    static void requireRsync() {
+        Assumptions.assumeTrue(Commands.run("sh", "-c", "command -v rsync") == 0, "requires rsync");
+    }
+
+    @AfterEach
+    void close() {
+        cache.close();
+    }
+
+    @Test
+    void everyKindOfFileAndAttributeSurvivesUpdates() throws Exception {
+        Assumptions.assumeTrue(
+                Privileges.canMount() && Commands.run("sh", "-c", "command -v setfattr") == 0,
+                "requires root and setfattr");
+        String capability = "setfattr -n security.capability -v 0x0100000200040000000000000000000000000000 program";
+        shell(source, """
+                mkdir d gone; echo text >d/f; ln d/f hard; ln d/f split; ln -s ../../outside link; mkdir ../../outside
+                mkfifo fifo; mknod device c 1 3; echo x >"$(printf 'not\\377 utf8')"; echo x >gone/f; echo x >./--delete
+                echo start >sparse; truncate -s 16M sparse; echo x >program; chown -hR 3000000:71 .; chmod 2750 .
+                setfattr -n user.note -v hello . d/f rows; setfattr -n trusted.note -v secret rows
+                acl=0x0200000001000600ffffffff020004002100000004000400ffffffff10000400ffffffff20000000ffffffff
+                setfattr -n system.posix_acl_access -v $acl hard rows; setfattr -n system.posix_acl_default -v $acl d
+                """ + capability);
+        sync("1", "");
+        shell(source, """
+                rm -r split gone link; echo TEXT >split; touch -r hard split; echo x >gone; mkdir link; echo x >link/f
+                echo y >program; chmod 4755 program; setfattr -x user.note rows; setfattr -x system.posix_acl_access rows
+                ln gone joined; echo middle | dd of=sparse bs=1M seek=8 conv=notrunc status=none
+                """ + capability);
+        sync("2", "1");
+        install("2");
+
+        String describe = """
+                { find . -printf '%p %y %m %U:%G %n %T@ %l\\n' | sort; find . -type f -exec md5sum {} + | sort
+                find . -print0 | sort -z | xargs -0 getfattr -h -d -m '^(user|trusted|system|security.cap)' -e hex
+                stat -c %t:%T device; } | cat -v; [ $(stat -c %b sparse) -lt 1000 ]""";
+        assertThat(shell(target, describe)).isEqualTo(shell(source, describe));
+        assertThat(target.find("data").orElseThrow().labels()).containsEntry("kind", "rows");
+        assertThat(sentBytes).hasValueLessThan(100_000);
+    }
+
+    @Test
+    void onlyChangesTravelEvenIfTheyKeepSizeAndMtime() throws Exception {
+        shell(source, "head -c 4M /dev/urandom >table; touch -r rows table");
+        try (var file =
+                FileChannel.open(data(source).resolve("table"), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            var pages = file.map(FileChannel.MapMode.READ_WRITE, 0, file.size());
+            sync("0", "");
+            for (int round = 1; round <= 2; round++) {
+                pages.putLong(round << 20, round);
+                shell(source, "touch -r rows table");
+                sync("" + round, "" + (round - 1));
+                assertThat(sentBytes).hasValueLessThan(40_000);
+            }
+        }
+        install("2");
+
+        assertThat(Files.mismatch(data(source).resolve("table"), data(target).resolve("table")))
+                .isEqualTo(-1);
+    }
+
+    /** The link breaks inside each volume's offer, stamps and file data, and just before the end of its rsync. */
+    @Test
+    void anInterruptedSyncLeavesThePreviousCopyOfTheWholeGroup() throws Exception {
+        sync("1", "");
+        for (int section = 0; section < 2 * GROUP.size(); section++) {
+            for (boolean atEnd : List.of(false, true)) {
+                var remaining = new AtomicInteger(section);
+                boolean files = section % 2 == 1;
+                write(source, "new rows " + section + atEnd);
+                link = message -> {
+                    boolean reached = atEnd
+                            ? message.isEmpty()
+                            : (!files || message.toStringUtf8().contains("new rows"));
+                    if (remaining.get() == 0 && reached) {
+                        throw new IOException("cut");
+                    }
+                    remaining.addAndGet(message.isEmpty() ? -1 : 0);
+                    return message;
+                };
+                assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("cut");
+                assertThatThrownBy(() -> install("2")).hasMessageContaining("missing");
+                for (String name : GROUP) {
+                    assertThat(stored(name, "1").resolve("rows")).hasContent("one");
+                }
+            }
+        }
+        // This copy is complete, but the leader fails before it records that.
+        link = message -> message;
+        write(source, "two");
+        sync("2", "1");
+
+        install("1");
+        assertRows("one");
+        install("2");
+        assertRows("two");
+    }
+
+    @Test
+    void aLostSourceDoesNotEmptyTheStandby() throws Exception {
+        used.remember("data");
+        sync("1", "");
+
+        shell(source, "mv ../_data ../unmounted; mkdir ../_data");
+        assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("has lost the files");
+        source.remove("data");
+        assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("has disappeared");
+        source.write("data", "initialized");
+        assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("created again");
+        source.remove("data");
+        used.forget("data");
+        assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("has lost the files");
+
+        install("1");
+        assertRows("one");
+    }
+
+    @Test
+    void anApplicationMayEmptyAVolumeOrNotHaveCreatedItYet() throws Exception {
+        source.remove("logs");
+        sync("1", "");
+        shell(source, "rm rows");
+        sync("2", "1");
+        install("2");
+
+        assertThat(data(target)).isEmptyDirectory();
+        assertThat(target.find("logs")).isEmpty();
+    }
+
+    @Test
+    void aCopyThatDoesNotFitOrDiffersIsNotSealed() throws Exception {
+        editFirstOffer(offer -> offer.setDiskBytes(1L << 60));
+        assertThatThrownBy(() -> sync("1", "")).hasMessageContaining("not enough disk space");
+        editFirstOffer(offer -> offer.setTree("0"));
+        assertThatThrownBy(() -> sync("1", "")).hasMessageContaining("differs");
+        assertThat(store.find("data", List.of("1"))).isEmpty();
+    }
+
+    @Test
+    void oneDamagedVolumeKeepsTheWholeGroupFromBeingInstalled() throws Exception {
+        sync("1", "");
+        Files.delete(stored("logs", "1").resolve("rows"));
+
+        assertThatThrownBy(() -> install("1")).hasMessageContaining("logs is damaged");
+        assertThat(target.list()).isEmpty();
+    }
+
+    @Test
+    void anInstallationContinuesFromEveryStepAndKeepsTheOlderData() throws Exception {
+        write(target, "old");
+        sync("1", "");
+        var remaining = new AtomicInteger();
+        var failing = new SyncStore(
+                InterceptedVolumes.of(target, (_, _) -> {
+                    if (remaining.decrementAndGet() < 0) {
+                        throw new RuntimeFailure(RuntimeFailure.Kind.CONFLICT, "cut");
+                    }
+                }),
+                store.root());
+        int calls = 0;
+        do {
+            remaining.set(calls++);
+            try {
+                install(failing, "1");
+            } catch (IOException | RuntimeFailure failure) {
+                assertThat(failure).hasMessageContaining("cut");
+            }
+        } while (remaining.get() < 0);
+        List<String> kept = install("1");
+        assertRows("one");
+
+        // The state after a power loss between the two renames.
+        FileSystemCalls.exchange(
+                data(target), Path.of(target.find(kept.getFirst()).orElseThrow().mountpoint()));
+        assertThat(install("1")).isEqualTo(kept);
+
+        assertRows("one");
+        assertThat(target.list()).hasSize(4);
+        assertThat(kept).map(target::read).containsExactly("old", "old");
+    }
+
+    private void editFirstOffer(UnaryOperator<SyncOffer.Builder> edit) {
+        var edited = new AtomicBoolean();
+        link = message -> edited.getAndSet(true)
+                ? message
+                : edit.apply(SyncOffer.parseFrom(message).toBuilder()).build().toByteString();
+    }
+
+    /** Like the leader, ends one side when the other fails. */
+    private void sync(String id, String keep) throws Exception {
+        var forward = new ArrayBlockingQueue<ByteString>(4);
+        var back = new ArrayBlockingQueue<ByteString>(4);
+        var command = SyncReceive.newBuilder()
+                .setCopy(id)
+                .addKeep(keep)
+                .setSameSource(true)
+                .build();
+        sentBytes.set(0);
+        Link counting = message -> {
+            sentBytes.addAndGet(message.size());
+            return link.carry(message);
+        };
+        try (var threads = Executors.newCachedThreadPool()) {
+            var ended = new ExecutorCompletionService<Boolean>(threads);
+            var _ = ended.submit(() -> {
+                new SyncSource(new FakeRuntime(OWNER), source, used, cache)
+                        .send(GROUP, SyncSend.Pass.CONSISTENT, new Pipe(back, forward, counting));
+                return true;
+            });
+            var _ = ended.submit(() -> {
+                new SyncTarget(store, new MirrorCache(), GROUP, command)
+                        .receive(new Pipe(forward, back, message -> message));
+                return true;
+            });
+            try {
+                ended.take().get();
+                ended.take().get();
+            } finally {
+                threads.shutdownNow();
+            }
+        }
+    }
+
+    private List<String> install(String id) throws Exception {
+        return install(store, id);
+    }
+
+    private static List<String> install(SyncStore from, String id) throws Exception {
+        return new CopyInstallation(
+                        from,
+                        UsedVolumes.NONE,
+                        SyncInstall.newBuilder().setCopy(id).build())
+                .run(GROUP);
+    }
+
+    private Path stored(String name, String id) throws IOException {
+        return store.find(name, List.of(id)).orElseThrow().data();
+    }
+
+    private void assertRows(String rows) {
+        assertThat(GROUP).map(target::read).containsOnly(rows);
+    }
+
+    private static void write(DirectoryVolumes volumes, String rows) throws IOException {
+        for (String name : GROUP) {
+            volumes.write(name, rows);
+        }
+    }
+
+    private static Path data(DirectoryVolumes volumes) {
+        return Path.of(volumes.directory(), "data", "_data");
+    }
+
+    private static List<String> shell(DirectoryVolumes volumes, String script) {
+        var lines = Commands.output(
+                "sh",
+                "-ec",
+                "export LC_ALL=C; cd \"$0\"\n" + script + "\necho ok",
+                data(volumes).toString());
+        assertThat(lines).endsWith("ok");
+        return lines;
+    }
+}
