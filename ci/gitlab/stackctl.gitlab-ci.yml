@@ -1,7 +1,7 @@
 # Shows the plan on each merge request, and deploys the default branch. Include this file, and set these variables:
 #
 #   STACKCTL_IMAGE      the client image in your registry
-#   STACKCTL_HOST       a manager, as tcp://HOST[:PORT]
+#   STACKCTL_HOST       the managers, as tcp://HOST[:PORT], separated by commas
 #   STACKCTL_CA_DIGEST  the output of: stackctl swarm ca --digest
 #   STACKCTL_STACK      the name of the stack
 #

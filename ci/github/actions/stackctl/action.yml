@@ -3,7 +3,7 @@ description: Show the plan of a stack on a pull request, and deploy it otherwise
 
 inputs:
   host:
-    description: Address of a manager, as tcp://HOST[:PORT]
+    description: Addresses of the managers, as tcp://HOST[:PORT], separated by commas
     required: true
   ca-digest:
     description: Output of "stackctl swarm ca --digest"

@@ -113,7 +113,7 @@ final class ArgumentCheck {
     private static void convertDeferredValues(CommandContext context, CommandSpec command)
             throws CommandException, FlagException {
         if (!context.globals().host.isEmpty()) {
-            var _ = GlobalOptions.parseHost(context.globals().host);
+            var _ = GlobalOptions.parseHosts(context.globals().host);
         }
         for (OptionSpec option : command.options()) {
             if (option.paramLabel().equals("FORMAT")) {

@@ -7,9 +7,9 @@ import io.stackctl.cli.client.call.ClusterTarget;
 import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.fixtures.Await;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,13 +48,7 @@ class ContextFailoverTest {
 
     @AfterEach
     void stop() {
-        try (var _ = hosts;
-                var _ = a;
-                var _ = b;
-                var _ = c) {
-            // Leaving would wait for the quorum.
-            List.of(a, c, b).forEach(LocalDaemon::stop);
-        }
+        Assertions.assertAll(hosts::close, a::close, c::close, b::close);
     }
 
     private void assertFailsOver() {

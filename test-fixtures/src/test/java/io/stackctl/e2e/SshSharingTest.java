@@ -3,10 +3,18 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.CliRun;
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.call.ClusterTarget;
 import io.stackctl.cli.client.connection.DockerSsh;
+import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.image.LocalEngine;
+import io.stackctl.fixtures.Await;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +60,29 @@ class SshSharingTest {
 
     private void list(String login) {
         assertThat(hosts.good("-H ssh://" + login + " node ls -q").out()).isEqualTo(daemon.id() + "\n");
+    }
+
+    @Test
+    void aStreamWaitsForARestartingDaemonOnTheSameLogin() throws Exception {
+        hosts.start("a", daemon.host());
+        var target = new ClusterTarget(
+                GlobalOptions.parseHosts("ssh://a"),
+                Optional.empty(),
+                ClusterTarget.Failover.IF_NOT_READY,
+                hosts.environment(),
+                _ -> {});
+        try (var client = ClusterClient.connectTo(target)) {
+            daemon.stop();
+            var lock = new FutureTask<>(() -> client.lock(List.of("shop"), "tester", "deploy", Duration.ZERO, _ -> {}));
+            Thread.ofPlatform().daemon().start(lock);
+            try {
+                Await.until("a reconnection has failed", () -> hosts.logged("a", "Starting session") > 3);
+            } finally {
+                daemon.start();
+            }
+            lock.get().close();
+        }
+        assertThat(hosts.logins("a")).isOne();
     }
 
     @Test

@@ -137,9 +137,10 @@ public final class SshDialer {
         var cause = fresh.exitCode().isEmpty()
                 ? "no response within " + Limits.SSH_TIMEOUT.toSeconds() + " s"
                 : "ssh exited with code " + SSH_FAILED;
+        var remedy = interactive ? "" : " (tried without prompts; to answer them, use --host " + address + ")";
         throw new ClusterException(
                 Reason.UNREACHABLE,
-                "cannot connect to " + address + ": " + (fresh.errors().isEmpty() ? cause : fresh.errors()));
+                "cannot connect to " + address + ": " + (fresh.errors().isEmpty() ? cause : fresh.errors()) + remedy);
     }
 
     private SshRun runScript(Duration timeout) throws IOException, InterruptedException {
