@@ -28,7 +28,7 @@ import picocli.CommandLine.ParseResult;
         description = "Deploys compose stacks to a cluster of Docker Engines.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  stackctl swarm init",
+            "  stackctl cluster create prod root@a root@b root@c",
             "  stackctl deploy -c docker-compose.yml demo",
             "  stackctl ps demo",
             "",

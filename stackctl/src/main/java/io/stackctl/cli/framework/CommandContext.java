@@ -92,6 +92,13 @@ public record CommandContext(
         return NamedContexts.of(environment);
     }
 
+    /** Returns a copy that connects through the named context, whatever the command line selects. */
+    public CommandContext inContext(String name) {
+        var selection = new GlobalOptions();
+        selection.context = name;
+        return new CommandContext(terminal, environment, clock, connector, selection);
+    }
+
     public boolean color() {
         return terminal.color(globals.color, environment);
     }

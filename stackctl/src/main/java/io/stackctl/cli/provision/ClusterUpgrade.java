@@ -2,6 +2,7 @@ package io.stackctl.cli.provision;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.call.ManagerLabels;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.framework.CommandContext;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -51,18 +53,21 @@ public record ClusterUpgrade(
         if (pending.isEmpty()) {
             context.printLine("All nodes already run "
                     + targets.getFirst().file().version().text() + ".");
-            return !approval.dryRun;
+            var access = accessPlan(targets);
+            boolean approved = access.isEmpty() ? !approval.dryRun : approval.approve(context, access);
+            if (approved) {
+                saveAccess(targets);
+            }
+            return approved;
         }
         if (!approval.approve(context, plan(targets, pending))) {
             return false;
         }
         backup.write();
+        saveAccess(targets);
         var manager = targets.getLast().host();
         List<String> preexistingProblems;
         try (var cluster = manager.shell().connect()) {
-            for (var target : targets) {
-                target.host().saveSshLabel(cluster, target.node().id().value());
-            }
             preexistingProblems = ClusterHealth.serviceProblems(cluster);
         }
         preexistingProblems.forEach(problem ->
@@ -82,6 +87,23 @@ public record ClusterUpgrade(
         return true;
     }
 
+    /** Lets the user's contexts fail over to every node that is or becomes a manager. */
+    private void saveAccess(List<Target> targets) throws ClusterException, InterruptedException {
+        try (var cluster = targets.getLast().host().shell().connect()) {
+            for (var target : targets) {
+                target.host().grantAccess(context);
+                target.host().saveLabels(cluster, target.node().id().value(), Map.of(), /* isNewHost= */ false);
+            }
+        }
+    }
+
+    private static List<String> accessPlan(List<Target> targets) {
+        return targets.stream()
+                .filter(target -> target.host().needsAccess())
+                .map(target -> target.host().name() + ": " + Host.ACCESS_STEP)
+                .toList();
+    }
+
     private Responses.Nodes nodes() throws CommandException, ClusterException, InterruptedException {
         try (var cluster = context.connect()) {
             return cluster.nodes();
@@ -94,7 +116,7 @@ public record ClusterUpgrade(
         var nodes = nodes();
         var hosts = new ArrayList<>(logins.inspect(addresses, problems));
         for (var node : nodes.nodes()) {
-            var label = node.labels().get(Host.SSH_LABEL);
+            var label = node.labels().get(ManagerLabels.SSH);
             if (hostOf(node, hosts).isEmpty() && label != null) {
                 hosts.addAll(logins.inspect(SshSessions.parse(List.of(label)), problems));
             }
@@ -105,8 +127,7 @@ public record ClusterUpgrade(
         }
         for (var host : hosts) {
             HostRequirements.checkInstallation(host, packages, problems);
-            if (nodes.nodes().stream()
-                    .noneMatch(node -> node.id().value().equals(host.facts().nodeId()))) {
+            if (nodes.nodes().stream().noneMatch(host::is)) {
                 problems.add(host, "is not a running node of this cluster");
             }
         }
@@ -137,9 +158,7 @@ public record ClusterUpgrade(
     }
 
     private static Optional<Host> hostOf(Node node, List<Host> hosts) {
-        return hosts.stream()
-                .filter(host -> host.facts().nodeId().equals(node.id().value()))
-                .findFirst();
+        return hosts.stream().filter(host -> host.is(node)).findFirst();
     }
 
     private static List<String> plan(List<Target> targets, List<Target> pending) {
@@ -150,6 +169,7 @@ public record ClusterUpgrade(
                     + target.host().facts().installedVersion() + " to "
                     + target.file().path());
         }
+        plan.addAll(accessPlan(targets));
         plan.add("Containers keep running. A downgrade may be impossible once all managers are upgraded.");
         if (targets.stream().filter(Target::isManager).count() < MIN_FAULT_TOLERANT_MANAGERS) {
             plan.add("WARNING: with fewer than three managers, the cluster accepts no changes while one restarts.");

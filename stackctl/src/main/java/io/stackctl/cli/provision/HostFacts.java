@@ -1,9 +1,12 @@
 package io.stackctl.cli.provision;
 
+import io.stackctl.cluster.HostNetworks;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Subnet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -51,8 +54,43 @@ record HostFacts(List<String> lines, Instant receivedAt) {
         return Duration.ofSeconds(number("time") - receivedAt.getEpochSecond()).abs();
     }
 
+    /** The addresses that the host can advertise. */
     List<Address> addresses() {
-        return values("address")
+        return parseAddresses("address");
+    }
+
+    /** Also searches the bridges of containers and virtual machines. */
+    Optional<Address> addressIn(Subnet subnet) {
+        return Stream.concat(addresses().stream(), parseAddresses("bridge").stream())
+                .filter(address -> subnet.contains(address.ip()))
+                .findFirst();
+    }
+
+    Optional<Subnet> routeInto(Subnet subnet) {
+        var routes =
+                values("route").flatMap(text -> Subnet.parse(text).stream()).toList();
+        return HostNetworks.of(List.of(), routes).routeInto(subnet);
+    }
+
+    boolean hasUfw() {
+        return text("ufw").equals("active");
+    }
+
+    /** Whether the user who logged in can reach the daemon's socket without sudo. */
+    boolean userHasAccess() {
+        return has("access");
+    }
+
+    boolean hasVolume(String name) {
+        return values("volume").anyMatch(name::equals);
+    }
+
+    boolean hasContainersOf(String nodeId) {
+        return values("containers").anyMatch(nodeId::equals);
+    }
+
+    private List<Address> parseAddresses(String key) {
+        return values(key)
                 .map(text -> text.split("[ /]", -1))
                 .filter(parts -> parts.length > 1)
                 .flatMap(parts -> Ipv4Address.parse(parts[1]).stream()

@@ -1,6 +1,8 @@
 package io.stackctl.cli.provision;
 
+import io.stackctl.cli.client.state.NetworkState;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.spec.Subnet;
 import java.util.List;
 
 /** Checks whether stackctl can be installed on a host, and whether the host can become a node. */
@@ -63,6 +65,28 @@ final class HostRequirements {
             }
         } catch (CommandException failure) {
             problems.add(host, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** A node rejects the tasks of a network that contains one of its addresses. A route only loses some destinations. */
+    static void checkSubnets(Host host, List<NetworkState> networks, Problems problems) {
+        for (var network : networks) {
+            var subnet = Subnet.parse(network.subnet());
+            var address = subnet.flatMap(host.facts()::addressIn);
+            var route = subnet.flatMap(host.facts()::routeInto);
+            String name = "the cluster's network " + network.name() + " (" + network.subnet() + ")";
+            if (address.isPresent()) {
+                problems.add(
+                        host,
+                        address.get().interfaceName() + " has the address "
+                                + address.get().ip() + ", which is in " + name
+                                + "; move that interface to another subnet. For a Docker network, change bip or default-address-pools in /etc/docker/daemon.json, restart Docker, and recreate the network");
+            } else if (route.isPresent()) {
+                problems.warn(
+                        host,
+                        "its route to " + route.get() + " overlaps " + name
+                                + ", so it will not reach other hosts in that subnet");
+            }
         }
     }
 

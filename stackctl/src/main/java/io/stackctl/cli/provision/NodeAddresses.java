@@ -1,13 +1,16 @@
 package io.stackctl.cli.provision;
 
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cluster.Node;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Subnet;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,13 +32,18 @@ final class NodeAddresses {
     private NodeAddresses() {}
 
     /**
-     * Returns one address for each host, in order.
+     * The hosts that must reach each other.
      *
-     * @param chosenInterface the interface that the user chose, or empty
+     * @param peers existing nodes from which the hosts are also probed
      * @param managers the {@code ADDRESS:PORT} of the existing managers
+     * @param opensLater the hosts that are not probed yet, because their firewalls are still to be opened
      */
-    static List<String> choose(List<Host> hosts, String chosenInterface, List<String> managers)
-            throws CommandException, InterruptedException {
+    record Probe(List<Host> hosts, List<Host> peers, List<String> managers, Predicate<Host> opensLater) {}
+
+    /** Returns one address for each host, in order. {@code chosenInterface} is the user's choice, or empty. */
+    static List<String> choose(Probe probe, String chosenInterface) throws CommandException, InterruptedException {
+        var hosts = probe.hosts();
+        var managers = probe.managers();
         // Public addresses are never a fallback for a blocked private network, because overlay traffic is not
         // encrypted.
         var choices =
@@ -49,14 +57,32 @@ final class NodeAddresses {
         }
         var problems = new ArrayList<String>();
         for (var choice : choices) {
-            var blocked = connectivityProblems(hosts, choice, managers);
+            var blocked = connectivityProblems(probe, choice);
             if (blocked.isEmpty()) {
                 return choice;
             }
             problems.addAll(blocked);
         }
-        throw CommandException.error(String.join("\n", problems) + "\n" + firewallRules(choices.getFirst(), managers)
-                + "\nTo use another network, specify --interface. Nothing was changed.");
+        throw CommandException.error(
+                String.join("\n", problems) + "\n" + firewallRules(choices.getFirst(), managers)
+                        + "\nWith --open-ports nodes, this command adds these rules itself. To use another network, specify --interface. Nothing was changed.");
+    }
+
+    /** Repeats the probes after the plan's ufw rules were added. */
+    static void requireConnectivity(SetupPlan plan) throws CommandException, InterruptedException {
+        var hosts = plan.targets().stream().map(SetupPlan.Target::host).toList();
+        var peers = plan.peers().stream().map(SetupPlan.Peer::host).toList();
+        var addresses = plan.targets().stream().map(SetupPlan.Target::address).toList();
+        var problems = connectivityProblems(new Probe(hosts, peers, plan.managers(), _ -> false), addresses);
+        if (!problems.isEmpty()) {
+            throw CommandException.error(
+                    String.join("\n", problems)
+                            + "\nThe ufw rules were added, but nothing was installed. Check the provider's firewall and earlier deny rules, or choose another network with --interface.");
+        }
+    }
+
+    static String of(Node node) {
+        return withoutPort(node.status().address());
     }
 
     static String firewallRules(List<String> addresses, List<String> others) {
@@ -133,16 +159,28 @@ final class NodeAddresses {
      * Probes every address from every host. For a new host, a refused connection counts as reachable: no daemon listens
      * there yet, and a firewall would have dropped the packets.
      */
-    private static List<String> connectivityProblems(List<Host> hosts, List<String> addresses, List<String> managers)
+    private static List<String> connectivityProblems(Probe probe, List<String> addresses)
             throws CommandException, InterruptedException {
         var problems = new ArrayList<String>();
         if (Set.copyOf(addresses).size() < addresses.size()) {
             return List.of("several hosts have the same address: " + String.join(", ", addresses));
         }
+        var managers = probe.managers();
+        var deferred = new HashSet<String>();
+        for (int index = 0; index < addresses.size(); index++) {
+            if (probe.opensLater().test(probe.hosts().get(index))) {
+                deferred.add(addresses.get(index));
+            }
+        }
+        probe.peers().stream()
+                .filter(probe.opensLater())
+                .forEach(peer -> deferred.add(peer.facts().advertisedAddress()));
         var targets = Stream.concat(managers.stream(), addresses.stream().map(address -> address + ":" + PORT))
+                .filter(target -> !deferred.contains(withoutPort(target)))
                 .distinct()
                 .toList();
-        for (var host : hosts) {
+        for (var host :
+                Stream.concat(probe.hosts().stream(), probe.peers().stream()).toList()) {
             var results = host.shell()
                     .run(Stream.concat(Stream.of("probe"), targets.stream()).toList())
                     .lines()

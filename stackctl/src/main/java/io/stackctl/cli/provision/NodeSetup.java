@@ -1,19 +1,18 @@
 package io.stackctl.cli.provision;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.SwarmClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.NamedContexts;
+import io.stackctl.cli.provision.SetupPlan.Target;
 import io.stackctl.cluster.Node;
 import io.stackctl.wire.proto.InitClusterRequest;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -30,20 +29,38 @@ public record NodeSetup(
         SshSessions logins,
         PackageOptions packages,
         PlanOptions approval,
+        FirewallOptions firewall,
         String networkInterface) {
     /** The defaults of {@code swarm init}. */
     private static final int POOL_PREFIX = 24;
 
     private static final int TASK_HISTORY = 5;
 
-    private record Target(Host host, String address, PackageFile file) {
-        boolean needsInstallation() {
-            return !host.facts().isMember();
-        }
+    /** Starts a cluster on the daemon of its first manager. */
+    public interface Initializer {
+        void initialize(ClusterClient daemon, String advertiseAddress)
+                throws CommandException, ClusterException, InterruptedException;
     }
 
     /** Creates a cluster in which every host is a manager, and a CLI context for it. Returns false after a dry run. */
     public boolean create(String name, List<HostAddress.Ssh> addresses)
+            throws CommandException, ClusterException, InterruptedException {
+        return form(name, addresses, Optional.empty());
+    }
+
+    /** Like {@link #create}, but {@code restore} starts the cluster, unless an interrupted run has already done so. */
+    public boolean restore(String name, List<HostAddress.Ssh> addresses, Initializer restore)
+            throws CommandException, ClusterException, InterruptedException {
+        NamedContexts.check(name);
+        if (context.contexts().exists(name) && !context.contexts().isPending(name)) {
+            throw CommandException.error(
+                    "context \"" + name
+                            + "\" already exists; choose another --new-context. If it is that of an interrupted restore, follow the restore with stackctl backup status");
+        }
+        return form(name, addresses, Optional.of(restore));
+    }
+
+    private boolean form(String name, List<HostAddress.Ssh> addresses, Optional<Initializer> restore)
             throws CommandException, ClusterException, InterruptedException {
         var contexts = context.contexts();
         NamedContexts.check(name);
@@ -53,76 +70,97 @@ public record NodeSetup(
         if (!resumed) {
             contexts.checkAvailable(name);
         }
-        packages.check();
-        var problems = new Problems();
-        var hosts = logins.inspect(addresses, problems);
-        if (resumed && !contexts.isPending(name)) {
-            refuseSecondCluster(name, addresses.getFirst(), hosts);
-        }
-        var firstManager = hosts.stream()
-                .limit(1)
-                .filter(host -> resumed && host.facts().isMember())
-                .findFirst();
-        var existing = new Responses.Nodes(List.of(), "", "", List.of(), List.of());
-        if (firstManager.isPresent()) {
-            try (var cluster = firstManager.get().shell().connect()) {
-                existing = cluster.nodes();
-            }
-        }
-        var targets = check(hosts, existing, problems, "and add hosts to it with stackctl node add");
-        var plan = plan(targets, Node.Role.MANAGER, existing);
-        var first = hosts.getFirst().shell();
-        plan.add("The context " + name + " will connect to " + first.address() + " and become the current context."
-                + (first.usesSudo() ? " For that, the user is added to the docker group there." : ""));
-        if (hosts.size() % 2 == 0) {
-            plan.add("WARNING: " + hosts.size() + " managers tolerate no more failures than " + (hosts.size() - 1)
-                    + ". Use an odd number, and add workers with stackctl node add.");
-        }
-        if (!approval.approve(context, plan)) {
+        var plan = planCluster(name, addresses, resumed);
+        if (!approval.approve(context, describeCluster(name, plan, restore.isPresent()))) {
             return false;
         }
         if (!resumed) {
-            contexts.createPending(new NamedContexts.NamedContext(name, "", first.address()));
+            contexts.createPending(new NamedContexts.NamedContext(name, "", addresses.getFirst()));
         }
+        var first = plan.targets().getFirst();
         try {
-            install(targets);
-            if (first.usesSudo()) {
-                var _ = first.run(List.of("grant_access"));
-            }
-            try (var cluster = first.connect()) {
-                if (firstManager.isEmpty()) {
-                    initialize(cluster, targets.getFirst());
+            prepare(plan);
+            try (var cluster = first.host().shell().connect()) {
+                if (!first.host().facts().isMember()) {
+                    context.printNotice(first.host().name()
+                            + (restore.isPresent() ? ": restoring the cluster" : ": creating the cluster"));
+                    restore.orElse(NodeSetup::initialize).initialize(cluster, first.address());
                 }
-                // The cluster exists, so the context is no longer pending.
-                contexts.replace(contexts.find(name), Optional.empty());
-                for (var target : targets) {
-                    join(cluster, target, Node.Role.MANAGER);
+                // A pending context lets `cluster create` start another cluster, and lets a restore continue.
+                if (restore.isEmpty()) {
+                    contexts.replace(contexts.find(name), Optional.empty());
+                }
+                for (var target : plan.targets()) {
+                    join(cluster, target, restore.isPresent());
                 }
             }
         } catch (CommandException | ClusterException failure) {
             throw resumableError(failure);
         }
-        contexts.use(name);
+        contexts.replace(contexts.find(name), Optional.empty());
+        if (restore.isEmpty()) {
+            contexts.use(name);
+        }
         return true;
     }
 
-    /** Adds nodes to the cluster. Returns false after a dry run. */
-    public boolean add(ClusterClient cluster, List<HostAddress.Ssh> addresses, Node.Role role)
+    private SetupPlan planCluster(String name, List<HostAddress.Ssh> addresses, boolean resumed)
             throws CommandException, ClusterException, InterruptedException {
+        firewall.check();
+        packages.check();
+        var problems = new Problems();
+        var hosts = logins.inspect(addresses, problems);
+        if (resumed && !context.contexts().isPending(name)) {
+            refuseSecondCluster(name, addresses.getFirst(), hosts);
+        }
+        var existing = ExistingCluster.NONE;
+        if (resumed && !hosts.isEmpty() && hosts.getFirst().facts().isMember()) {
+            try (var cluster = hosts.getFirst().shell().connect()) {
+                existing = ExistingCluster.read(cluster);
+            }
+        }
+        return new SetupPlanner(this, hosts, existing, problems)
+                .plan(Node.Role.MANAGER, "", "and add hosts to it with stackctl node add");
+    }
+
+    private static List<String> describeCluster(String name, SetupPlan plan, boolean isRestore) {
+        var lines = new ArrayList<>(plan.describe());
+        // After a drill, the next deploy must still go to production.
+        lines.add("The context " + name + " will connect to these managers"
+                + (isRestore ? ", which will run the restored cluster." : " and become the current context."));
+        int managers = plan.targets().size();
+        if (managers % 2 == 0) {
+            lines.add("WARNING: " + managers + " managers tolerate no more failures than " + (managers - 1)
+                    + ". Use an odd number, and add workers with stackctl node add.");
+        }
+        return lines;
+    }
+
+    /**
+     * Adds nodes to the cluster. Returns false after a dry run.
+     *
+     * @param replaced the node that the only host replaces; empty to recognize reinstalled hosts
+     */
+    public boolean add(ClusterClient cluster, List<HostAddress.Ssh> addresses, Node.Role role, String replaced)
+            throws CommandException, ClusterException, InterruptedException {
+        if (!replaced.isEmpty() && addresses.size() > 1) {
+            throw CommandException.error("--replace needs exactly one HOST");
+        }
+        firewall.check();
         packages.check();
         // Fails now if the caller is not an admin.
         var _ = cluster.swarm().joinToken(role, false);
-        var existing = cluster.nodes();
         var problems = new Problems();
-        var targets =
-                check(logins.inspect(addresses, problems), existing, problems, "or run stackctl swarm leave there");
-        if (!approval.approve(context, plan(targets, role, existing))) {
+        var hosts = logins.inspect(addresses, problems);
+        var plan = new SetupPlanner(this, hosts, ExistingCluster.read(cluster), problems)
+                .plan(role, replaced, "or run stackctl swarm leave there");
+        if (!approval.approve(context, plan.describe())) {
             return false;
         }
         try {
-            install(targets);
-            for (var target : targets) {
-                join(cluster, target, role);
+            prepare(plan);
+            for (var target : plan.targets()) {
+                join(cluster, target, /* isRestore= */ false);
             }
         } catch (CommandException | ClusterException failure) {
             throw resumableError(failure);
@@ -130,90 +168,43 @@ public record NodeSetup(
         return true;
     }
 
-    /** Fails if the context's host is no longer a node, as after a reinstallation. Its cluster may still be running. */
-    private static void refuseSecondCluster(String name, HostAddress.Ssh address, List<Host> hosts)
-            throws CommandException {
+    /** Fails if the context's host has left its cluster, as after a reinstallation. Its cluster may still be running. */
+    private void refuseSecondCluster(String name, HostAddress.Ssh address, List<Host> hosts) throws CommandException {
         for (var host : hosts) {
             var facts = host.facts();
+            String known = context.contexts().clusterId(name).orElse(facts.clusterId());
+            boolean isInOtherCluster = !facts.clusterId().isEmpty() && !known.equals(facts.clusterId());
+            if (isInOtherCluster && host.shell().address().equals(address)) {
+                throw CommandException.error("context \"" + name + "\" belongs to cluster " + known + ", but "
+                        + host.name() + " is now part of cluster " + facts.clusterId()
+                        + "; connect to that with stackctl context create");
+            }
             boolean isNode = facts.isMember() || facts.isLocked() || facts.hasStoppedDaemon();
             if (!isNode && host.shell().address().equals(address)) {
                 throw CommandException.error("context \"" + name + "\" already exists, but its host " + host.name()
                         + " is not part of a cluster. Nothing was changed.\n"
-                        + "If the cluster has another manager, run stackctl context update " + name
-                        + " --host ssh://MANAGER. Then, in that context, demote and remove the host's old node,"
-                        + " and run stackctl node add --manager " + address + "\n"
+                        + "If the cluster has other managers, replace the host's old node in that context: stackctl node add --manager "
+                        + address + "\n"
+                        + "If the context does not find them, first run stackctl context update " + name
+                        + " --host ssh://MANAGER\n"
                         + "For a new, empty cluster, choose another name, or first run stackctl context rm --force "
                         + name);
             }
         }
     }
 
-    /** {@code memberAdvice} ends the message for a host that belongs to another cluster. */
-    private List<Target> check(List<Host> hosts, Responses.Nodes existing, Problems problems, String memberAdvice)
-            throws CommandException, InterruptedException {
-        var hostnames = new HashSet<String>();
-        existing.nodes().stream()
-                .filter(node -> node.status().state() == Node.State.READY)
-                .forEach(node -> hostnames.add(node.description().hostname()));
-        for (var host : hosts) {
-            var facts = host.facts();
-            HostRequirements.checkInstallation(host, packages, problems);
-            if (!facts.isMember()) {
-                HostRequirements.checkNewNode(host, problems);
-                if (!hostnames.add(facts.hostname())) {
-                    problems.add(
-                            host,
-                            "another node is also named " + facts.hostname()
-                                    + "; rename this one with hostnamectl set-hostname");
-                }
-            } else if (existing.nodes().stream()
-                    .noneMatch(node -> node.id().value().equals(facts.nodeId()))) {
-                problems.add(
-                        host,
-                        "is already part of cluster " + facts.clusterId()
-                                + "; connect to that with stackctl context create, " + memberAdvice);
-            }
+    private void prepare(SetupPlan plan) throws CommandException, InterruptedException {
+        for (var peer : plan.peers()) {
+            peer.host().addUfwRules(peer.ufwRules());
         }
-        problems.requireNone();
-        var addresses = NodeAddresses.choose(hosts, networkInterface, managers(existing));
-        var targets = new ArrayList<Target>();
-        for (var host : hosts) {
-            targets.add(new Target(host, addresses.get(targets.size()), packages.forHost(host.facts())));
+        for (var target : plan.targets()) {
+            target.host().addUfwRules(target.ufwRules());
+            target.host().grantAccess(context);
         }
-        return targets;
-    }
-
-    private static List<String> managers(Responses.Nodes cluster) {
-        return cluster.nodes().stream()
-                .filter(node -> node.role() == Node.Role.MANAGER && cluster.isReachable(node))
-                .map(node -> node.status().address())
-                .toList();
-    }
-
-    private static List<String> plan(List<Target> targets, Node.Role role, Responses.Nodes existing) {
-        var plan = new ArrayList<String>();
-        for (var target : targets) {
-            var facts = target.host().facts();
-            plan.add(target.host().name() + " (" + facts.hostname() + ", " + target.address() + ")");
-            if (target.needsInstallation()) {
-                if (facts.engineVersion().isEmpty()) {
-                    plan.add("  install Docker Engine from the distribution");
-                }
-                plan.add("  install " + target.file().path() + " and its dependencies");
-                plan.add("  become a " + role.name().toLowerCase(Locale.ROOT));
-            } else {
-                plan.add("  is already a node; its version and role stay the same");
-            }
+        if (firewall.opensNodePorts()) {
+            NodeAddresses.requireConnectivity(plan);
         }
-        var addresses = targets.stream().map(Target::address).toList();
-        plan.add(NodeAddresses.firewallRules(
-                addresses,
-                existing.nodes().stream().map(node -> node.status().address()).toList()));
-        if (addresses.stream().anyMatch(NodeAddresses::isPublic)) {
-            plan.add(
-                    "WARNING: the nodes use public addresses. Container traffic between them is encrypted only on networks with the encrypted option.");
-        }
-        return plan;
+        install(plan.targets());
     }
 
     private void install(List<Target> targets) throws CommandException, InterruptedException {
@@ -241,31 +232,43 @@ public record NodeSetup(
         }
     }
 
-    private void initialize(ClusterClient daemon, Target target) throws ClusterException, InterruptedException {
-        context.printNotice(target.host().name() + ": creating the cluster");
+    private static void initialize(ClusterClient daemon, String address) throws ClusterException, InterruptedException {
         var _ = daemon.initCluster(InitClusterRequest.newBuilder()
-                .setAdvertiseAddress(target.address())
+                .setAdvertiseAddress(address)
                 .setPoolPrefix(POOL_PREFIX)
                 .setTaskHistory(TASK_HISTORY)
                 .setAvailability("active")
                 .build());
     }
 
-    private void join(ClusterClient cluster, Target target, Node.Role role)
+    private void join(ClusterClient cluster, Target target, boolean isRestore)
             throws CommandException, ClusterException, InterruptedException {
         var host = target.host();
+        var replacement = target.replacement();
+        if (replacement.isPresent()) {
+            replacement.get().begin(cluster);
+        }
         try (var daemon = host.shell().connect()) {
             if (!daemon.status().active()) {
                 context.printNotice(host.name() + ": joining");
-                var token = cluster.swarm().joinToken(role, false).token();
+                var token = cluster.swarm().joinToken(target.role(), false).token();
+                var managers = ExistingCluster.managersOf(cluster.nodes());
+                var availability = replacement.map(Replacement::availability).orElse("active");
                 daemon.swarm()
-                        .join(new SwarmClient.Join(
-                                token, managers(cluster.nodes()), target.address(), "", "active", ""))
+                        .join(new SwarmClient.Join(token, managers, target.address(), "", availability, ""))
                         .warnings()
                         .forEach(warning -> context.printNotice(host.name() + ": WARNING: " + warning));
             }
             var id = daemon.status().reply().getNodeId();
-            host.saveSshLabel(cluster, id);
+            host.saveLabels(
+                    cluster,
+                    id,
+                    replacement.map(Replacement::labels).orElse(Map.of()),
+                    isRestore || target.needsInstallation());
+            if (replacement.isPresent()) {
+                replacement.get().finish(cluster);
+                replacement.get().volumeWarnings().forEach(context::printNotice);
+            }
             ClusterHealth.await(
                     Limits.HEALTH_TIMEOUT,
                     () -> ClusterHealth.nodeProblems(

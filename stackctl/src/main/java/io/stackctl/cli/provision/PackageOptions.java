@@ -42,6 +42,10 @@ public final class PackageOptions {
 
     private final Map<Path, PackageFile> verified = new HashMap<>();
 
+    public boolean isSpecified() {
+        return !path.isEmpty() || !sha256.isEmpty();
+    }
+
     /** Fails if there is no package at all, so that the user is not prompted for SSH logins in vain. */
     void check() throws CommandException {
         if (candidates().isEmpty()) {

@@ -16,6 +16,10 @@ public final class PlanOptions {
     @Option(names = "--dry-run", description = "Check the hosts and show the plan, but change nothing")
     boolean dryRun;
 
+    public boolean isSpecified() {
+        return yes || dryRun;
+    }
+
     boolean approve(CommandContext context, List<String> plan) throws CommandException {
         plan.forEach(context::printLine);
         if (!dryRun && !yes) {

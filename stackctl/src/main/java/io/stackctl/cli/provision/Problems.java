@@ -7,6 +7,16 @@ import java.util.List;
 /** Collects the failed checks of all hosts, so that one run reports them all. */
 final class Problems {
     private final List<String> messages = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    /** Adds a finding that appears in the plan, but does not stop it. */
+    void warn(Host host, String warning) {
+        warnings.add("WARNING: " + host.name() + ": " + warning);
+    }
+
+    List<String> warnings() {
+        return List.copyOf(warnings);
+    }
 
     void add(String problem) {
         messages.add(problem);

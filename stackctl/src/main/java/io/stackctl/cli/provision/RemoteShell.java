@@ -11,6 +11,12 @@ import java.util.List;
 interface RemoteShell {
     HostAddress.Ssh address();
 
+    /** The name or address that the user's SSH configuration gives the host. */
+    String hostName();
+
+    /** Lets the user reach the daemon without sudo. */
+    void grantAccess() throws CommandException, InterruptedException;
+
     /** Whether the login is an ordinary user who uses sudo. */
     boolean usesSudo();
 

@@ -3,6 +3,7 @@ package io.stackctl.cli.provision;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.client.connection.SshLogin;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.FileErrors;
 import java.io.IOException;
@@ -10,8 +11,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -21,23 +22,26 @@ import java.util.stream.Stream;
 final class SshRemoteShell implements RemoteShell {
     private static final String UPLOAD = "mkdir -p /var/cache/stackctl && cat > /var/cache/stackctl/upload";
 
-    private final String program;
+    private final SshLogin login;
     private final HostAddress.Ssh address;
     private final Path directory;
     private boolean sudo;
     private boolean loggedIn;
+    private boolean groupsChanged;
 
-    private SshRemoteShell(String program, HostAddress.Ssh address, Path directory) {
-        this.program = program;
+    private SshRemoteShell(SshLogin login, HostAddress.Ssh address, Path directory) {
+        this.login = login;
         this.address = address;
         this.directory = directory;
     }
 
-    static SshRemoteShell open(String program, HostAddress.Ssh address) throws CommandException, InterruptedException {
+    static SshRemoteShell open(String program, HostAddress.Ssh address, Map<String, String> environment)
+            throws CommandException, InterruptedException {
+        var login = SshLogin.of(program, address, environment);
+        login.renewIfDead();
         SshRemoteShell server;
         try {
-            // The name is short because the path of a socket is limited to about 100 bytes.
-            server = new SshRemoteShell(program, address, Files.createTempDirectory("ssh"));
+            server = new SshRemoteShell(login, address, Files.createTempDirectory("ssh"));
         } catch (IOException failure) {
             throw CommandException.error("cannot create a temporary directory: " + FileErrors.reason(failure));
         }
@@ -69,6 +73,17 @@ final class SshRemoteShell implements RemoteShell {
     @Override
     public HostAddress.Ssh address() {
         return address;
+    }
+
+    @Override
+    public String hostName() {
+        return login.hostName();
+    }
+
+    @Override
+    public void grantAccess() throws CommandException, InterruptedException {
+        var _ = run(List.of("grant_access"));
+        groupsChanged = true;
     }
 
     @Override
@@ -148,43 +163,25 @@ final class SshRemoteShell implements RemoteShell {
     }
 
     private List<String> command(List<String> arguments) {
-        var command = ssh(
-                "-T",
-                "-oControlMaster=auto",
-                "-oControlPersist=300",
-                "-oConnectTimeout=15",
-                "-oServerAliveInterval=15");
-        command.add((sudo ? "sudo -n " : "")
+        return login.command((sudo ? "sudo -n " : "")
                 + arguments.stream()
                         .map(argument -> "'" + argument.replace("'", "'\\''") + "'")
                         .collect(Collectors.joining(" ")));
-        return command;
-    }
-
-    private List<String> ssh(String... options) {
-        var command =
-                new ArrayList<>(List.of(program, "-S", directory.resolve("s").toString()));
-        command.addAll(List.of(options));
-        address.port().ifPresent(port -> command.addAll(List.of("-p", port.toString())));
-        command.addAll(List.of("--", address.destination()));
-        return command;
     }
 
     @Override
     public void close() {
         try {
-            if (Files.exists(directory.resolve("s"))) {
-                var _ = new ProcessBuilder(ssh("-O", "exit"))
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start()
-                        .waitFor(1, TimeUnit.SECONDS);
+            // The shared connection outlives this command, and keeps the groups that the user had at the login.
+            if (groupsChanged) {
+                login.renew();
             }
-            for (var name : List.of("output", "errors", "s")) {
+            for (var name : List.of("output", "errors")) {
                 Files.deleteIfExists(directory.resolve(name));
             }
             Files.delete(directory);
         } catch (IOException _) {
-            // Cleanup is best effort: an idle shared connection closes by itself.
+            // Cleanup is best effort.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

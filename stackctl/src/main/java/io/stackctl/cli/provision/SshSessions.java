@@ -1,10 +1,13 @@
 package io.stackctl.cli.provision;
 
+import io.stackctl.cli.client.call.ManagerLabels;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cluster.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The SSH connections of one command. */
 public final class SshSessions implements AutoCloseable {
@@ -17,7 +20,7 @@ public final class SshSessions implements AutoCloseable {
     }
 
     public SshSessions(CommandContext context) {
-        this(context, address -> SshRemoteShell.open("ssh", address));
+        this(context, address -> SshRemoteShell.open("ssh", address, context.environment()));
     }
 
     SshSessions(CommandContext context, Dialer dialer) {
@@ -62,6 +65,17 @@ public final class SshSessions implements AutoCloseable {
             }
         }
         return hosts;
+    }
+
+    /** Returns empty unless the login in the node's label works and leads to that node. */
+    Optional<Host> inspectIfReachable(Node node) throws InterruptedException {
+        var login = HostAddress.parse(node.labels().getOrDefault(ManagerLabels.SSH, ""));
+        if (!(login.orElse(HostAddress.DEFAULT) instanceof HostAddress.Ssh address)) {
+            return Optional.empty();
+        }
+        return inspect(List.of(address), new Problems()).stream()
+                .filter(host -> host.is(node))
+                .findFirst();
     }
 
     @Override

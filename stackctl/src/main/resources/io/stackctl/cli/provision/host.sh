@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# The steps that `cluster create`, `node add` and `cluster upgrade` run on a host, as root: sh -s STEP ARGUMENT... < host.sh
-# Every step can be repeated, and only `install_node` and `grant_access` change anything.
+# The steps that `cluster create`, `node add`, `cluster restore` and `cluster upgrade` run on a host, as root: sh -s STEP ARGUMENT... < host.sh
+# Every step can be repeated, and only `install_node`, `grant_access` and `add_ufw_rules` change anything.
 
 set -eu
 export LC_ALL=C PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin:/snap/bin DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
@@ -42,12 +42,17 @@ inspect() {
   [ ! -d /run/systemd/system ] || echo systemd=yes
   if has apt-get; then echo packages=deb; elif has dnf; then echo packages=rpm; fi
   echo "free=$(df -Pk /usr/lib /var/lib /var/cache | awk 'NR > 1 { print int($4 / 1024) }' | sort -n | head -n 1)"
-  ip -4 -oneline address show up scope global | awk '$2 !~ /^(docker|br-|vx-|virbr|lxcbr|cni)/ { print "address=" $2 " " $4 }'
+  ip -4 -oneline address show up scope global | awk '{ print ($2 ~ /^(docker|br-|vx-|virbr|lxcbr|cni)/ ? "bridge=" : "address=") $2 " " $4 }'
+  ip -4 route show | awk '$1 ~ /^[0-9]/ && NR <= 1000 { print "route=" $1 (index($1, "/") ? "" : "/32") }'
+  ufw status | sed -n 's/^Status: /ufw=/p'
+  case " $(id -nG "${SUDO_USER-root}") " in *' docker '*) echo access=yes ;; esac
   ip -4 route show default | sed -n 's/.* dev \([^ ]*\).*/uplink=\1/p'
   ss -Hlntu | awk '{ sub(/.*:/, "", $5); print "listening=" $5 "/" $1 }'
   if has dockerd || has docker; then
     echo "engine=$(dockerd --version | sed -n 's/^Docker version \([0-9.]*\).*/\1/p' | grep . || echo unknown)"
     engine info --format 'swarm={{.Swarm.LocalNodeState}}'
+    engine ps --all --filter label=io.stackctl.node --format 'containers={{.Label "io.stackctl.node"}}' | sort -u
+    engine volume ls --format 'volume={{.Name}}' | grep -vE '=[0-9a-f]{64}$' | head -n 2000
     [ ! -e /var/lib/docker/swarm/docker-state.json ] || echo swarm=active
   fi
   nft --version | sed -n 's/^nftables v\([0-9.]*\).*/nftables=\1/p'
@@ -111,7 +116,7 @@ available() { apt-cache policy "$1" | grep -q 'Candidate: [0-9]'; }
 install_debian_dependencies() {
   when_unlocked dpkg --configure --pending
   when_unlocked apt-get update
-  wanted='restic wireguard-tools'
+  wanted='restic rsync wireguard-tools'
   if ! has dockerd; then
     available docker.io || fail "apt has no docker.io package; check the package sources, or install Docker Engine yourself"
     wanted="$wanted docker.io docker-cli ca-certificates procps"
@@ -143,16 +148,19 @@ with_dns() {
   [ "$result" = exit=0 ] || failed "$1"
 }
 
-# install_node VERSION SHA256: installs the engine and the uploaded package where they are missing, and starts both.
+# install_node VERSION SHA256: installs the engine and the uploaded package where they are missing, and starts both. Instead of the
+# checksum, `installed` means that nothing was uploaded, because the host has that version and is not a node yet.
 install_node() {
   exec 8>"$lock"
   flock --wait 600 8 || fail "another installation is still running; see $log"
   : >"$log"
-  version=$1
+  version=$1 checksum=$2
   if has apt-get; then package=$cache/stackctl.deb; else package=$cache/stackctl.rpm; fi
-  mv "$cache/upload" "$package"
-  chmod 755 "$cache" && chmod 644 "$package"
-  echo "$2  $package" | sha256sum --check --status || fail "the uploaded package has the wrong checksum"
+  if [ "$checksum" != installed ]; then
+    mv "$cache/upload" "$package"
+    chmod 755 "$cache" && chmod 644 "$package"
+    echo "$checksum  $package" | sha256sum --check --status || fail "the uploaded package has the wrong checksum"
+  fi
 
   if ! has dockerd && [ ! -e /etc/docker/daemon.json ]; then
     mkdir -p /etc/docker
@@ -170,7 +178,7 @@ install_node() {
     with_dns "$@"
   else
     logged systemctl enable --now docker
-    logged "$@"
+    [ "$checksum" = installed ] || logged "$@"
     output=$(timeout 120 systemctl enable --now stackd 2>&1) || daemon_failed "stackd did not start${output:+: $output}"
   fi
   rm -rf "$cache"
@@ -186,8 +194,19 @@ await_daemon() {
   done
 }
 
-# Lets the user who logged in reach the daemon's socket without sudo, as an ssh:// context does.
-grant_access() { usermod --append --groups docker "$SUDO_USER"; }
+# Lets the user who logged in reach the daemon's socket without sudo, as an ssh:// context does. The group must exist
+# before the daemon starts.
+grant_access() {
+  groupadd --system --force docker
+  usermod --append --groups docker "$SUDO_USER"
+}
+
+# add_ufw_rules 'ARGUMENT...'...
+add_ufw_rules() {
+  set -f
+  # shellcheck disable=SC2086 # A rule is several arguments.
+  for rule; do ufw $rule; done
+}
 
 # Ends a line that a shell profile may have started.
 echo

@@ -9,14 +9,20 @@ import io.grpc.stub.StreamObserver;
 import io.stackctl.cli.Stackctl;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.wire.NodeCodec;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.ServiceCodec;
+import io.stackctl.wire.SpecCodec;
+import io.stackctl.wire.proto.ClusterMessage;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusReply;
@@ -39,12 +45,16 @@ import io.stackctl.wire.proto.ListStacksReply;
 import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksReply;
 import io.stackctl.wire.proto.ListTasksRequest;
+import io.stackctl.wire.proto.ListVolumesReply;
+import io.stackctl.wire.proto.ListVolumesRequest;
 import io.stackctl.wire.proto.RemoveNodeReply;
 import io.stackctl.wire.proto.RemoveNodeRequest;
+import io.stackctl.wire.proto.ServiceStateMessage;
 import io.stackctl.wire.proto.UnlockClusterReply;
 import io.stackctl.wire.proto.UnlockClusterRequest;
 import io.stackctl.wire.proto.UpdateNodeReply;
 import io.stackctl.wire.proto.UpdateNodeRequest;
+import io.stackctl.wire.proto.VolumesGrpc;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,6 +68,7 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -78,6 +89,11 @@ final class FakeHosts implements AutoCloseable {
     final ByteArrayOutputStream output = new ByteArrayOutputStream();
     final PackageOptions packages = new PackageOptions();
     final PlanOptions approval = new PlanOptions();
+    final FirewallOptions firewall = new FirewallOptions();
+    final List<ServiceState> services = new CopyOnWriteArrayList<>();
+    final ListNetworksReply.Builder networks = ListNetworksReply.newBuilder();
+    final ListVolumesReply.Builder volumes = ListVolumesReply.newBuilder();
+    volatile boolean volumeFailover;
     final CommandContext context;
     private final Map<String, FakeHost> hosts = new TreeMap<>();
     private final Path directory;
@@ -133,6 +149,39 @@ final class FakeHosts implements AutoCloseable {
         return printed;
     }
 
+    NodeSetup setup() {
+        return new NodeSetup(context, logins(), packages, approval, firewall, "");
+    }
+
+    /** Adds a worker, and returns the output. */
+    String add(String name, String replaced) throws Exception {
+        output.reset();
+        try (var cluster = context.connect()) {
+            setup().add(cluster, SshSessions.parse(List.of(name)), Node.Role.WORKER, replaced);
+        }
+        return output.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Wipes the host. Its node stays in the cluster with the ID {@code old-NAME}, and is down. */
+    void reinstall(String name) {
+        var node = Objects.requireNonNull(nodes.remove(name));
+        String id = "old-" + name;
+        nodes.put(
+                id,
+                new Node(
+                        new NodeId(id),
+                        1,
+                        node.role(),
+                        node.availability(),
+                        node.labels(),
+                        node.description(),
+                        node.status(),
+                        NOW,
+                        NOW));
+        setState(id, Node.State.DOWN);
+        host(name).installed = "";
+    }
+
     void setState(String name, Node.State state) {
         nodes.computeIfPresent(
                 name,
@@ -156,6 +205,12 @@ final class FakeHosts implements AutoCloseable {
 
         List<String> addresses;
         boolean installationFails;
+        volatile boolean joinFails;
+        boolean sudo;
+        boolean access;
+        boolean ufw;
+        int uploads;
+        final List<String> ufwRules = new CopyOnWriteArrayList<>();
         volatile boolean locked;
         Runnable afterInstallation = () -> {};
         private String installed = "";
@@ -169,6 +224,7 @@ final class FakeHosts implements AutoCloseable {
             daemon = InProcessServerBuilder.forName(channel)
                     .addService(new Daemon(name))
                     .addService(new Control())
+                    .addService(new Volumes())
                     .build()
                     .start();
         }
@@ -179,8 +235,18 @@ final class FakeHosts implements AutoCloseable {
         }
 
         @Override
+        public String hostName() {
+            return name + ".example.com";
+        }
+
+        @Override
+        public void grantAccess() {
+            access = true;
+        }
+
+        @Override
         public boolean usesSudo() {
-            return false;
+            return sudo;
         }
 
         @Override
@@ -193,9 +259,13 @@ final class FakeHosts implements AutoCloseable {
                             .skip(1)
                             .map(target -> target + "=" + probe(target))
                             .collect(Collectors.joining("\n"));
-                case "source_address" -> "source=" + addresses.getLast().split("[ /]", -1)[1];
+                case "source_address" -> "source=" + privateAddress();
                 case "install_node" -> install(step.get(1));
                 case "await_daemon" -> "";
+                case "add_ufw_rules" -> {
+                    ufwRules.addAll(step.subList(1, step.size()));
+                    yield "";
+                }
                 default -> throw new AssertionError(step);
             };
         }
@@ -204,6 +274,8 @@ final class FakeHosts implements AutoCloseable {
             return String.join(
                     "\n",
                     facts,
+                    ufw ? "ufw=active" : "",
+                    access ? "access=yes" : "",
                     locked ? "state=locked" : "",
                     "hostname=" + name,
                     "machine=x86_64\nglibc=2.36\nsystemd=yes\npackages=deb\nfree=9000",
@@ -217,7 +289,19 @@ final class FakeHosts implements AutoCloseable {
                             .orElse(""));
         }
 
+        private String privateAddress() {
+            return addresses.getLast().split("[ /]", -1)[1];
+        }
+
         private String probe(String target) {
+            for (var other : hosts.values()) {
+                boolean isFiltered =
+                        other.ufw && !other.name.equals(name) && target.equals(other.privateAddress() + ":2377");
+                if (isFiltered
+                        && !other.ufwRules.contains("allow proto tcp from " + privateAddress() + " to any port 2377")) {
+                    return "blocked";
+                }
+            }
             boolean open = nodes.values().stream()
                     .anyMatch(node -> node.status().address().equals(target));
             return blocked.contains(target) ? "blocked" : open ? "open" : "closed";
@@ -236,6 +320,7 @@ final class FakeHosts implements AutoCloseable {
         @Override
         public void upload(Path file) {
             assertThat(file).exists();
+            uploads++;
         }
 
         @Override
@@ -263,6 +348,7 @@ final class FakeHosts implements AutoCloseable {
                     DaemonStatusReply.newBuilder()
                             .setState(host(name).locked ? "locked" : membership)
                             .setNodeId(name)
+                            .setCluster(ClusterMessage.newBuilder().setVolumeFailover(volumeFailover))
                             .setManager(node != null && node.role() == Node.Role.MANAGER)
                             .build());
         }
@@ -275,10 +361,19 @@ final class FakeHosts implements AutoCloseable {
 
         @Override
         public void joinCluster(JoinClusterRequest request, StreamObserver<JoinClusterReply> to) {
+            if (host(name).joinFails) {
+                to.onError(Status.FAILED_PRECONDITION
+                        .withDescription("join failed")
+                        .asException());
+                return;
+            }
             add(
                     "join",
                     request.getToken().endsWith("MANAGER") ? Node.Role.MANAGER : Node.Role.WORKER,
                     request.getAdvertiseAddress());
+            var availability =
+                    Node.Availability.valueOf(request.getAvailability().toUpperCase(Locale.ROOT));
+            nodes.computeIfPresent(name, (_, node) -> node.with(availability, NOW));
             respond(to, JoinClusterReply.getDefaultInstance());
         }
 
@@ -304,6 +399,13 @@ final class FakeHosts implements AutoCloseable {
         }
     }
 
+    private final class Volumes extends VolumesGrpc.VolumesImplBase {
+        @Override
+        public void listVolumes(ListVolumesRequest request, StreamObserver<ListVolumesReply> to) {
+            respond(to, volumes.build());
+        }
+    }
+
     private final class Control extends ControlGrpc.ControlImplBase {
         @Override
         public void listNodes(ListNodesRequest request, StreamObserver<ListNodesReply> to) {
@@ -319,7 +421,7 @@ final class FakeHosts implements AutoCloseable {
 
         @Override
         public void listNetworks(ListNetworksRequest request, StreamObserver<ListNetworksReply> to) {
-            respond(to, ListNetworksReply.getDefaultInstance());
+            respond(to, networks.build());
         }
 
         @Override
@@ -330,6 +432,9 @@ final class FakeHosts implements AutoCloseable {
         @Override
         public void listTasks(ListTasksRequest request, StreamObserver<ListTasksReply> to) {
             var reply = ListTasksReply.newBuilder();
+            services.forEach(service -> reply.addServices(ServiceStateMessage.newBuilder()
+                    .setService(ServiceCodec.toMessage(service.service()))
+                    .setSpec(SpecCodec.toMessage(service.spec()))));
             nodes.values().forEach(node -> reply.addNodes(NodeCodec.toMessage(node)));
             respond(to, reply.build());
         }
@@ -359,12 +464,12 @@ final class FakeHosts implements AutoCloseable {
         public void updateNode(UpdateNodeRequest request, StreamObserver<UpdateNodeReply> to) {
             if (request.getRole().name().endsWith("WORKER")) {
                 nodes.computeIfPresent(request.getNode(), (_, node) -> node.with(Node.Role.WORKER, NOW));
-                respond(to, UpdateNodeReply.getDefaultInstance());
-                return;
             }
-            var label = request.getAddLabels(0);
-            nodes.computeIfPresent(
-                    request.getNode(), (_, node) -> node.with(Map.of(label.getName(), label.getValue()), NOW));
+            nodes.computeIfPresent(request.getNode(), (_, node) -> {
+                var labels = new TreeMap<>(node.labels());
+                labels.putAll(Pairs.fromMessages(request.getAddLabelsList()));
+                return node.with(labels, NOW);
+            });
             respond(to, UpdateNodeReply.getDefaultInstance());
         }
     }

@@ -3,14 +3,20 @@ package io.stackctl.cli.provision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.cli.Samples;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
 import io.stackctl.fixtures.PrintedCommand;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.wire.proto.InitClusterRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +42,7 @@ class NodeSetupTest {
     }
 
     private NodeSetup setup(String device) {
-        return new NodeSetup(hosts.context, hosts.logins(), hosts.packages, hosts.approval, device);
+        return new NodeSetup(hosts.context, hosts.logins(), hosts.packages, hosts.approval, hosts.firewall, device);
     }
 
     private boolean create(String... names) throws Exception {
@@ -55,7 +61,7 @@ class NodeSetupTest {
     void threeHostsBecomeManagersOnTheirPrivateNetworkAndAFourthAWorker() throws Exception {
         create("a", "b", "c");
         try (var cluster = hosts.context.connect()) {
-            setup("").add(cluster, SshSessions.parse(List.of("d")), Node.Role.WORKER);
+            setup("").add(cluster, SshSessions.parse(List.of("d")), Node.Role.WORKER, "");
         }
         assertThat(hosts.changes)
                 .hasSize(8)
@@ -150,6 +156,7 @@ class NodeSetupTest {
         assertThatThrownBy(() -> create("a", "b")).hasMessageContainingAll("b: apt-get failed", "same command again");
         hosts.host("b").installationFails = false;
         create("a", "b");
+        assertThat(hosts.host("a").uploads).isOne();
         hosts.changes.clear();
         create("a", "b", "c");
         assertThat(hosts.changes).containsExactly("install c", "join MANAGER 10.1.0.3");
@@ -160,6 +167,122 @@ class NodeSetupTest {
     @ValueSource(strings = {"-v", "a b", "tcp://a", "a:0", ""})
     void anInvalidLoginIsRefused(String login) {
         assertThatThrownBy(() -> create(login)).hasMessageStartingWith("invalid host");
+    }
+
+    @Test
+    void aSudoUserGetsAccessOnEveryManagerAndWorker() throws Exception {
+        var all = List.of("a", "b", "c", "d");
+        all.forEach(name -> hosts.host(name).sudo = true);
+        create("a", "b", "c");
+        assertThat(hosts.add("d", "")).contains("docker group");
+        assertThat(all).allMatch(name -> hosts.host(name).access);
+    }
+
+    @Test
+    void ufwIsChangedOnlyOnRequestAndAfterThePlanIsApproved() throws Exception {
+        hosts.host("a").ufw = true;
+        assertRefused("b: cannot reach 10.1.0.1:2377", "--open-ports nodes");
+        hosts.firewall.ports = "nodes,443,53/udp";
+        hosts.approval.yes = false;
+        assertRefused("not confirmed");
+        assertThat(hosts.host("a").ufwRules).isEmpty();
+
+        hosts.approval.yes = true;
+        create("a", "b");
+        assertThat(hosts.host("a").ufwRules)
+                .containsExactly(
+                        "allow proto tcp from 10.1.0.2 to any port 2377",
+                        "allow proto udp from 10.1.0.2 to any port 4788,4789",
+                        "allow 443/tcp",
+                        "allow 53/udp");
+        assertThat(hosts.output.toString(StandardCharsets.UTF_8)).contains(hosts.host("a").ufwRules);
+        assertThat(hosts.host("b").ufwRules).isEmpty();
+    }
+
+    @Test
+    void anAddedHostIsAllowedOnTheOtherNodesAndItsClosedPortsAreNamed() throws Exception {
+        create("a");
+        var port = new PortSpec(
+                80, Optional.of(8080), PortSpec.Protocol.TCP, PortSpec.PublishMode.INGRESS, Optional.empty());
+        hosts.services.add(Samples.service("web").ports(port).build());
+        hosts.host("b").ufw = true;
+        assertThatThrownBy(() -> hosts.add("b", "")).hasMessageContaining("a: cannot reach 10.1.0.2:2377");
+
+        hosts.host("a").ufw = true;
+        hosts.firewall.ports = "nodes,443";
+        assertThat(hosts.add("b", "")).contains("ufw allow 8080/tcp", "from CLIENT to any port 2377");
+        assertThat(hosts.host("a").ufwRules).hasSize(2).allMatch(rule -> rule.contains("from 10.1.0.2 "));
+        assertThat(hosts.host("b").ufwRules).contains("allow 443/tcp").doesNotContain("allow 8080/tcp");
+    }
+
+    @Test
+    void aSecondFirewallBehindUfwIsFoundBeforeTheInstallation() {
+        hosts.host("a").ufw = true;
+        hosts.firewall.ports = "nodes";
+        hosts.blocked.add("10.1.0.1:2377");
+        assertThatThrownBy(() -> create("a", "b")).hasMessageContainingAll("cannot reach", "provider's firewall");
+        assertThat(hosts.changes).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "65536", "80,", "ssh", "80 443", "80/sctp"})
+    void anInvalidPortIsRefused(String ports) {
+        hosts.firewall.ports = ports;
+        assertRefused("in --open-ports");
+    }
+
+    @Test
+    void anAddressInAClusterNetworkIsRefusedAndARouteIsAWarning() throws Exception {
+        create("a");
+        hosts.changes.clear();
+        hosts.networks.addNetworksBuilder().setName("shop_default").setSubnet("10.0.0.0/24");
+        hosts.host("b").facts = "bridge=docker0 10.0.0.1/24";
+        assertThatThrownBy(() -> hosts.add("b", ""))
+                .hasMessageContainingAll("docker0", "shop_default", "default-address-pools");
+        assertThat(hosts.changes).isEmpty();
+
+        hosts.host("b").facts = "route=10.0.0.0/8";
+        assertThat(hosts.add("b", "")).contains("WARNING: b: its route to 10.0.0.0/8 overlaps");
+    }
+
+    private void restore(String name) throws Exception {
+        setup("").restore(name, SshSessions.parse(List.of("a", "b")), (daemon, address) -> {
+            hosts.changes.add("restore");
+            var _ = daemon.initCluster(
+                    InitClusterRequest.newBuilder().setAdvertiseAddress(address).build());
+            hosts.nodes.computeIfPresent(
+                    "a",
+                    (_, node) -> node.with(Map.of("stackctl.public-address", "production.example.com"), Instant.EPOCH));
+        });
+    }
+
+    @Test
+    void anInterruptedRestoreContinuesButARunningClusterIsNeverReportedAsRestored() throws Exception {
+        hosts.host("b").joinFails = true;
+        assertThatThrownBy(() -> restore("drill")).hasMessageContaining("same command again");
+        hosts.host("b").joinFails = false;
+        restore("drill");
+        assertThat(hosts.changes).containsOnlyOnce("restore").endsWith("join MANAGER 10.1.0.2");
+        assertThat(hosts.context.contexts().current()).isEqualTo("default");
+        assertThat(hosts.nodes.values())
+                .map(node -> node.labels().get("stackctl.public-address"))
+                .containsExactly("a.example.com", "b.example.com");
+
+        assertThatThrownBy(() -> restore("drill")).hasMessageContaining("already exists");
+        assertThatThrownBy(() -> restore("other")).hasMessageContaining("already part of cluster");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--advertise-addr eth0 --dry-run, need --install",
+        "--advertise-addr eth0 --install a, choose the network with --interface",
+        "--install tcp://a, invalid host",
+        "--install a, cannot read absent.backup",
+        "--detach, or --install HOST"
+    })
+    void aRestoreChecksItsOptionsBeforeItLogsIn(String options, String message) {
+        assertThat(hosts.run("a", 1, ("cluster restore absent.backup " + options).split(" ", -1)))
+                .contains(message);
     }
 
     private String refusal() {
@@ -188,7 +311,7 @@ class NodeSetupTest {
 
     private boolean addManager(String name) throws Exception {
         try (var cluster = hosts.context.connect()) {
-            return setup("").add(cluster, SshSessions.parse(List.of(name)), Node.Role.MANAGER);
+            return setup("").add(cluster, SshSessions.parse(List.of(name)), Node.Role.MANAGER, "");
         }
     }
 
@@ -231,7 +354,7 @@ class NodeSetupTest {
         hosts.approval.dryRun = false;
         create("a");
         try (var cluster = hosts.context.connect()) {
-            setup("").add(cluster, SshSessions.parse(List.of("b")), Node.Role.WORKER);
+            setup("").add(cluster, SshSessions.parse(List.of("b")), Node.Role.WORKER, "");
         }
         assertThat(hosts.changes).endsWith("join WORKER 10.1.0.2");
         assertThat(hosts.output.toString(StandardCharsets.UTF_8)).doesNotContain("WARNING");

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,7 @@ class SshRemoteShellTest {
         program("id", "echo 1000");
         program("sudo", sudo);
         var ssh = program("ssh", "for last; do :; done; PATH=${0%/*}:$PATH exec sh -c \"$last\"");
-        return SshRemoteShell.open(ssh.toString(), new HostAddress.Ssh("admin@a", Optional.empty()));
+        return SshRemoteShell.open(ssh.toString(), new HostAddress.Ssh("admin@a", Optional.empty()), Map.of());
     }
 
     @Test
@@ -51,7 +52,8 @@ class SshRemoteShellTest {
     @Test
     void aRefusedLoginShowsBothOutputStreams() throws IOException {
         var ssh = program("ssh", "echo 'Permanently added' >&2; echo 'Please login as the user ubuntu'; exit 142");
-        assertThatThrownBy(() -> SshRemoteShell.open(ssh.toString(), new HostAddress.Ssh("root@a", Optional.empty())))
+        assertThatThrownBy(() ->
+                        SshRemoteShell.open(ssh.toString(), new HostAddress.Ssh("root@a", Optional.empty()), Map.of()))
                 .hasMessage("root@a: Permanently added\nPlease login as the user ubuntu");
     }
 
@@ -60,7 +62,7 @@ class SshRemoteShellTest {
         program("id", "echo 0");
         program("sudo", "exit 1");
         var ssh = program("ssh", "printf Welcome; for last; do :; done; PATH=${0%/*}:$PATH exec sh -c \"$last\"");
-        var server = SshRemoteShell.open(ssh.toString(), new HostAddress.Ssh("root@a", Optional.empty()));
+        var server = SshRemoteShell.open(ssh.toString(), new HostAddress.Ssh("root@a", Optional.empty()), Map.of());
         try {
             assertThat(server.usesSudo()).isFalse();
             assertThat(server.run(List.of("echo", "hostname=a")).lines()).contains("hostname=a");

@@ -3,6 +3,7 @@ package io.stackctl.cli.provision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.cli.client.call.ManagerLabels;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
 import io.stackctl.fixtures.PrintedCommand;
@@ -24,10 +25,10 @@ class UpgradeOrderTest {
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
         hosts = new FakeHosts(directory);
-        var setup = new NodeSetup(hosts.context, hosts.logins(), hosts.packages, hosts.approval, "");
+        var setup = new NodeSetup(hosts.context, hosts.logins(), hosts.packages, hosts.approval, hosts.firewall, "");
         setup.create("prod", SshSessions.parse(List.of("a", "b", "c")));
         try (var cluster = hosts.context.connect()) {
-            setup.add(cluster, SshSessions.parse(List.of("d")), Node.Role.WORKER);
+            setup.add(cluster, SshSessions.parse(List.of("d")), Node.Role.WORKER, "");
         }
         hosts.changes.clear();
         hosts.release("1.1.0");
@@ -44,6 +45,21 @@ class UpgradeOrderTest {
 
     private void upgrade(String... logins) throws Exception {
         command().run(SshSessions.parse(List.of(logins)), () -> hosts.changes.add("backup"));
+    }
+
+    @Test
+    void theUserGetsAccessEvenIfNoNodeNeedsTheUpgrade() throws Exception {
+        hosts.host("b").sudo = true;
+        upgrade();
+        assertThat(hosts.host("b").access).isTrue();
+
+        hosts.host("d").sudo = true;
+        hosts.approval.dryRun = true;
+        upgrade();
+        assertThat(hosts.host("d").access).isFalse();
+        hosts.approval.dryRun = false;
+        upgrade();
+        assertThat(hosts.host("d").access).isTrue();
     }
 
     @Test
@@ -85,7 +101,7 @@ class UpgradeOrderTest {
         hosts.nodes.computeIfPresent("d", (_, node) -> node.with(Map.of(), Instant.EPOCH));
         assertThatThrownBy(this::upgrade).hasMessageContaining("node d was not found over SSH");
         upgrade("d");
-        assertThat(hosts.nodes.values()).allMatch(node -> node.labels().containsKey(Host.SSH_LABEL));
+        assertThat(hosts.nodes.values()).allMatch(node -> node.labels().containsKey(ManagerLabels.SSH));
     }
 
     @Test

@@ -89,13 +89,15 @@ public final class ClusterChecks {
             return Finding.warn(
                     "managers",
                     text + ": if one more manager fails, the cluster loses quorum",
-                    total % 2 == 0 ? "run three or five managers" : "start or replace the managers that are down");
+                    total % 2 == 0
+                            ? "run three or five managers"
+                            : "start or replace the managers that are down (stackctl node add --replace NODE HOST)");
         }
         return total == 1
                 ? Finding.warn(
                         "managers",
                         "the cluster has only one manager",
-                        "add two managers (stackctl swarm join-token manager), and take backups")
+                        "add two managers (stackctl node add --manager HOST HOST, or manually with stackctl swarm join-token manager), and take backups")
                 : Finding.ok("managers", text);
     }
 

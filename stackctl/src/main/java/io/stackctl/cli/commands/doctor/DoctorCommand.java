@@ -173,8 +173,10 @@ public final class DoctorCommand implements Callable<Integer> {
                     "follow the advice in this finding, or correct the cause that it names"));
         }
         if (!status.active()) {
-            return List.of(
-                    Finding.warn("cluster", "this node is not part of a swarm", "stackctl swarm init, or swarm join"));
+            return List.of(Finding.warn(
+                    "cluster",
+                    "this node is not part of a swarm",
+                    "stackctl swarm init, or swarm join; over SSH, stackctl cluster create or stackctl node add"));
         }
         if (!reply.getManager()) {
             return List.of(Finding.ok(

@@ -3,6 +3,7 @@ package io.stackctl.cli.commands.node;
 import io.stackctl.cli.commands.doctor.DoctorCommand;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.provision.FirewallOptions;
 import io.stackctl.cli.provision.NodeSetup;
 import io.stackctl.cli.provision.PackageOptions;
 import io.stackctl.cli.provision.PlanOptions;
@@ -21,9 +22,11 @@ import picocli.CommandLine.Parameters;
         description = "Install servers over SSH and join them to the cluster",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  stackctl node add ubuntu@d",
+            "  stackctl node add admin@d",
             "  stackctl node add --manager root@e root@f",
+            "  stackctl node add --replace node3 root@g",
             "",
+            "A reinstalled host replaces its old node, and keeps that node's role and labels.",
             "Checks every host and shows a plan before it changes anything. Installs Docker Engine where it is missing, and then runs stackctl doctor. After an interruption, run the same command again."
         })
 public final class AddNodesCommand implements Callable<Integer> {
@@ -39,10 +42,20 @@ public final class AddNodesCommand implements Callable<Integer> {
     private boolean manager;
 
     @Option(
+            names = "--replace",
+            paramLabel = "NODE",
+            description =
+                    "Node that is down and that the host replaces (default: the one with the host's address and name)")
+    private String replaced = "";
+
+    @Option(
             names = "--interface",
             paramLabel = "INTERFACE",
             description = "Network interface for traffic between nodes (default: that of the route to the managers)")
     private String networkInterface = "";
+
+    @Mixin
+    private final FirewallOptions firewall = new FirewallOptions();
 
     @Mixin
     private final PackageOptions packages = new PackageOptions();
@@ -59,8 +72,8 @@ public final class AddNodesCommand implements Callable<Integer> {
         var addresses = SshSessions.parse(hosts);
         try (var cluster = context.connect();
                 var logins = new SshSessions(context)) {
-            if (!new NodeSetup(context, logins, packages, approval, networkInterface)
-                    .add(cluster, addresses, manager ? Node.Role.MANAGER : Node.Role.WORKER)) {
+            if (!new NodeSetup(context, logins, packages, approval, firewall, networkInterface)
+                    .add(cluster, addresses, manager ? Node.Role.MANAGER : Node.Role.WORKER, replaced)) {
                 return ExitCode.SUCCESS.number();
             }
         }

@@ -3,7 +3,7 @@ package io.stackctl.cli.commands.swarm;
 import io.stackctl.cli.commands.doctor.DoctorCommand;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.framework.GlobalOptions;
+import io.stackctl.cli.provision.FirewallOptions;
 import io.stackctl.cli.provision.NodeSetup;
 import io.stackctl.cli.provision.PackageOptions;
 import io.stackctl.cli.provision.PlanOptions;
@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl cluster create prod root@a root@b root@c",
-            "  stackctl cluster create staging ubuntu@host:2222 --package ~/Downloads",
+            "  stackctl cluster create prod admin@a --open-ports nodes,80,443",
+            "  stackctl cluster create staging admin@host:2222 --package ~/Downloads",
             "",
             "Checks every host and shows a plan before it changes anything. Installs Docker Engine where it is missing, and then runs stackctl doctor. After an interruption, run the same command again."
         })
@@ -47,6 +48,9 @@ public final class CreateClusterCommand implements Callable<Integer> {
     private String networkInterface = "";
 
     @Mixin
+    private final FirewallOptions firewall = new FirewallOptions();
+
+    @Mixin
     private final PackageOptions packages = new PackageOptions();
 
     @Mixin
@@ -59,16 +63,15 @@ public final class CreateClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var logins = new SshSessions(context)) {
-            if (!new NodeSetup(context, logins, packages, approval, networkInterface)
+            if (!new NodeSetup(context, logins, packages, approval, firewall, networkInterface)
                     .create(name, SshSessions.parse(hosts))) {
                 return ExitCode.SUCCESS.number();
             }
         }
         context.printNotice("Created the cluster and the context " + name + ". Running stackctl doctor.");
-        var globals = new GlobalOptions();
-        globals.context = name;
-        return new DoctorCommand(new CommandContext(
-                        context.terminal(), context.environment(), context.clock(), context.connector(), globals))
-                .call();
+        int code = new DoctorCommand(context.inContext(name)).call();
+        context.printNotice(
+                "Next, run `stackctl deploy --project` in a Compose project, and set up backups with `stackctl backup repository add`. The guide is docs/production.md.");
+        return code;
     }
 }

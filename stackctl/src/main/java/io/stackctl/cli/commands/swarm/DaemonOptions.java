@@ -25,6 +25,10 @@ final class DaemonOptions {
                     "Docker Engine address, if this command has to start the daemon (default: unix:///var/run/docker.sock)")
     private String engine = "";
 
+    boolean isSpecified() {
+        return !dataDirectory.isEmpty() || !engine.isEmpty();
+    }
+
     /** A connection to the daemon. {@code started} is true if this command started the daemon. */
     record Connection(ClusterClient client, boolean started) implements AutoCloseable {
         @Override
@@ -42,7 +46,7 @@ final class DaemonOptions {
             throws CommandException, ClusterException, InterruptedException {
         try {
             var client = context.connectToHost();
-            if (!dataDirectory.isEmpty() || !engine.isEmpty()) {
+            if (isSpecified()) {
                 context.printNotice("the daemon is already running; --data-dir and --docker-host are ignored");
             }
             return Optional.of(client);

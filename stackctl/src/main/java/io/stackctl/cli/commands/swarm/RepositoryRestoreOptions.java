@@ -40,7 +40,7 @@ final class RepositoryRestoreOptions {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Restore no volume until this many nodes are ready (default: 1)")
+            description = "Restore no volume until this many nodes are ready (default: 1, or those of --install)")
     private Optional<Integer> nodes = Optional.empty();
 
     @Option(
@@ -84,14 +84,14 @@ final class RepositoryRestoreOptions {
         }
     }
 
-    DisasterRecoveryClient.RepositorySource read(CommandContext context, PassphraseOption passphrase)
+    DisasterRecoveryClient.RepositorySource read(CommandContext context, PassphraseOption passphrase, int defaultNodes)
             throws CommandException {
         var time = SelectorOptions.time(at, context.clock().instant());
         return new DisasterRecoveryClient.RepositorySource(
                 access.read(context, location, passphrase, false),
                 cluster,
                 time,
-                nodes.orElse(1),
+                nodes.orElse(defaultNodes),
                 keepWorkers,
                 readOnly);
     }

@@ -15,19 +15,22 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl cluster restore}: restores a backup with this host as the cluster's only manager. */
+/** {@code stackctl cluster restore}: restores a backup on this host, or on hosts that it installs. */
 @Command(
-        description = "Restore a cluster from a backup, with this node as its only manager",
+        description = "Restore a cluster from a backup, on this node or on new servers",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl cluster restore --advertise-addr 192.168.1.10 stackctl-20260102-030405.backup",
             "  stackctl cluster restore --advertise-addr eth0 --repository s3:s3.example.com/backups",
+            "  stackctl cluster restore --install root@a,root@b,root@c --repository s3:s3.example.com/backups",
             "",
             "Use this command when all managers are lost. The host must not be part of a cluster. The "
                     + "daemon is started if it is not running.",
@@ -50,9 +53,8 @@ public final class RestoreClusterCommand implements Callable<Integer> {
 
     @Option(
             names = "--advertise-addr",
-            required = true,
             paramLabel = "IP|INTERFACE[:PORT]",
-            description = "Address advertised to other nodes")
+            description = "Address advertised to other nodes (required without --install)")
     private String advertise = "";
 
     @Option(
@@ -71,6 +73,9 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     @Mixin
     private final RepositoryRestoreOptions repository = new RepositoryRestoreOptions();
 
+    @Mixin
+    private final RestoreHostOptions hosts = new RestoreHostOptions();
+
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "Backup file to restore")
     private String file = "";
 
@@ -80,7 +85,15 @@ public final class RestoreClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        hosts.check();
+        if (hosts.logins.isEmpty() && advertise.isEmpty()) {
+            throw CommandException.error(
+                    "specify --advertise-addr to restore on this node, or --install HOST to restore on new servers");
+        }
         repository.check(!file.isEmpty());
+        if (!hosts.logins.isEmpty()) {
+            return onNewHosts().number();
+        }
         if (file.isEmpty()) {
             return fromRepository().number();
         }
@@ -95,6 +108,63 @@ public final class RestoreClusterCommand implements Callable<Integer> {
             }
         } catch (IOException failure) {
             throw unreadable(failure);
+        }
+    }
+
+    private interface Source {
+        DisasterRecoveryClient.RestoreResult restoreOn(ClusterClient client, String address)
+                throws ClusterException, IOException, InterruptedException;
+    }
+
+    /** Reads the secrets first, so that no prompt interrupts the installation. */
+    private ExitCode onNewHosts() throws Exception {
+        if (!advertise.isEmpty() || !listen.isEmpty() || daemon.isSpecified()) {
+            throw CommandException.error(
+                    "--install cannot be combined with --advertise-addr, --listen-addr, --data-dir or --docker-host; choose the network with --interface");
+        }
+        if (file.isEmpty()) {
+            var source = repository.read(context, passphrase, hosts.logins.size());
+            return installAndRestore((client, address) -> restore(client, source, address));
+        }
+        try (var backup = open()) {
+            var secret = passphrase.read(context, false);
+            return installAndRestore((client, address) -> client.disasterRecovery()
+                    .restore(new DisasterRecoveryClient.Restore(secret, address, listen, node), backup));
+        }
+    }
+
+    private ExitCode installAndRestore(Source source) throws CommandException, ClusterException, InterruptedException {
+        var result = new AtomicReference<DisasterRecoveryClient.RestoreResult>();
+        boolean applied = hosts.install(context, (client, address) -> {
+            try {
+                var restored = source.restoreOn(client, address);
+                result.set(restored);
+                printResult(restored);
+            } catch (IOException failure) {
+                throw unreadable(failure);
+            }
+        });
+        if (!applied) {
+            return ExitCode.SUCCESS;
+        }
+        context.printNotice("Before you run commands on the restored cluster, select it with: stackctl context use "
+                + hosts.contextName());
+        try (var client = context.inContext(hosts.contextName()).connect()) {
+            var restored = result.get();
+            if (restored != null && !file.isEmpty()) {
+                return afterFileRestore(client, restored);
+            }
+            if (restored == null) {
+                context.printNotice(
+                        "An earlier run restored the cluster state, so that run's choice of backup applies.");
+            }
+            if (repository.detach) {
+                context.printNotice(RestoreWait.FOLLOW_HINT);
+                return ExitCode.SUCCESS;
+            }
+            return restored == null
+                    ? new RestoreWait(context, client, context.clock().instant(), List.of(), repository.timeout).run()
+                    : new RestoreWait(context, client, restored, repository.timeout).run();
         }
     }
 
@@ -116,10 +186,10 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     }
 
     private ExitCode fromRepository() throws Exception {
-        var source = repository.read(context, passphrase);
+        var source = repository.read(context, passphrase, 1);
         try (var connection = daemon.connectOrStart(context)) {
             context.printNotice("Downloading the cluster state and the stored images");
-            var restored = restore(connection.client(), source);
+            var restored = restore(connection.client(), source, advertise);
             printResult(restored);
             context.printLine(
                     "To add a manager to this swarm, run 'stackctl swarm join-token manager' and follow the instructions.");
@@ -133,12 +203,13 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     }
 
     private DisasterRecoveryClient.RestoreResult restore(
-            ClusterClient client, DisasterRecoveryClient.RepositorySource source) throws Exception {
+            ClusterClient client, DisasterRecoveryClient.RepositorySource source, String address)
+            throws ClusterException, IOException, InterruptedException {
         var status = client.status();
         try {
             return client.disasterRecovery()
                     .restore(
-                            new DisasterRecoveryClient.Restore(source.access().passphrase(), advertise, listen, node),
+                            new DisasterRecoveryClient.Restore(source.access().passphrase(), address, listen, node),
                             source);
         } catch (ClusterException failure) {
             // An older daemon ignores the repository and reports an empty backup file, so add an upgrade hint if its
@@ -170,7 +241,9 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         var label = restored.metadata();
         context.printLine("Cluster " + label.cluster() + " restored to its state at " + label.takenAt() + " (revision "
                 + label.revision() + "): " + BackupClusterCommand.contents(label) + ".");
-        context.printLine("Current node (" + restored.node() + ") is its only manager.");
+        if (hosts.logins.isEmpty()) {
+            context.printLine("Current node (" + restored.node() + ") is its only manager.");
+        }
         context.printLine("");
         if (!file.isEmpty()) {
             RemovedManagersNotice.printNotice(context, restored.removedManagers());
@@ -180,7 +253,9 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         }
         restored.sources().forEach(source -> context.printNotice("Restoring " + source));
         restored.warnings().forEach(warning -> context.printNotice("warning: " + warning));
-        JoinTokenCommand.printJoin(context, Node.Role.WORKER, restored.workerToken());
+        if (hosts.logins.isEmpty()) {
+            JoinTokenCommand.printJoin(context, Node.Role.WORKER, restored.workerToken());
+        }
         if (!restored.unlockKey().isEmpty()) {
             context.printLine("Autolock was enabled when the backup was taken, so it is enabled on this manager.");
             UnlockKeyCommand.printUnlock(context, restored.unlockKey());
