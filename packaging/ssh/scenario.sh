@@ -75,14 +75,14 @@ phase() {
 run_phases() {
   if [ $# = 2 ]; then
     "phase_$2"
-    exit
+    return
   fi
   stopped=
   for name in ${PHASES:-$1}; do
     [ -z "$stopped" ] || [ "$name" = shell ] || continue
     phase "$name" || { stopped=yes && print_journals; }
   done
-  [ -e "$work/failures" ] || exit 0
+  [ -e "$work/failures" ] || return 0
   sed 's/^/FAILED: /' "$work/failures"
-  exit 1
+  return 1
 }

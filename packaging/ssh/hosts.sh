@@ -1,0 +1,111 @@
+# shellcheck shell=sh
+# Boots and controls the hosts a to e, inside packaging/ssh/hosts. SYSTEMS names the directory with the base systems.
+#
+# Host N has the public address 192.0.2.1N, and the private address 10.99.0.1N, which the client cannot reach. It is hardened as servers often
+# are: the user admin has sudo and a profile that prints, /tmp is noexec, and ufw allows only SSH, with a rate limit.
+
+work=$HOSTS_DIRECTORY
+
+init_of() { pgrep --parent "$(cat "$work/$1.pid")" --exact systemd; }
+
+# on HOST COMMAND...: runs it as root without SSH, so that only the product's connections count against ufw's limit.
+on() {
+  init=$(init_of "$1") || return
+  shift
+  nsenter --target "$init" --mount --uts --ipc --net --pid env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive "$@"
+}
+
+# in_parallel FUNCTION ARGUMENT...: calls the function once for each argument.
+in_parallel() {
+  action=$1 started_jobs=
+  shift
+  for argument; do
+    "$action" "$argument" &
+    started_jobs="$started_jobs $!"
+  done
+  for job in $started_jobs; do wait "$job" || return; done
+}
+
+# Each systemd and each engine needs its own cgroup tree.
+enter_cgroup() {
+  # shellcheck disable=SC2013 # This process must move, not that of a pipeline.
+  for hierarchy in $(awk '$3 ~ /^cgroup/ { print $2 }' /proc/self/mounts); do
+    mkdir "$hierarchy/$1"
+    for setting in cpuset.cpus cpuset.mems; do
+      [ ! -e "$hierarchy/$setting" ] || cat "$hierarchy/$setting" > "$hierarchy/$1/$setting"
+    done
+    echo 0 > "$hierarchy/$1/cgroup.procs"
+  done
+}
+
+# attach HOST INTERFACE BRIDGE ADDRESS: a reinstalled host keeps its MAC addresses.
+attach() {
+  ip link add "$1-$2" master "$3" up type veth peer name "$2" address "02:00:00:00:0$1:0${2#eth}" netns "$1"
+  ip -netns "$1" address add "$4/24" dev "$2"
+  ip -netns "$1" link set "$2" up
+}
+
+# install_system HOST SUITE ROOT
+install_system() {
+  cp -a "$SYSTEMS/$2/system/." "$3"
+  echo "$1" > "$3/etc/hostname"
+  sed "1s/\$/ $1/" "$work/names" > "$3/etc/hosts"
+  : > "$3/etc/machine-id"
+  # The hosts share one disk and a few cores.
+  echo STACKD_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 > "$3/etc/default/stackd"
+  echo force-unsafe-io > "$3/etc/dpkg/dpkg.cfg.d/unsafe-io"
+  cp "$work/public.crt" "$3/etc/ssl/certs/outside.pem"
+  chroot "$3" useradd --create-home --shell /bin/bash admin
+  echo 'admin ALL=(ALL) NOPASSWD: ALL' > "$3/etc/sudoers.d/admin"
+  echo 'echo Welcome to production; umask 077' > "$3/home/admin/.bashrc"
+  cp "$work/client/key.pub" "$3/etc/ssh/authorized_keys"
+  echo 'AuthorizedKeysFile /etc/ssh/authorized_keys' > "$3/etc/ssh/sshd_config.d/keys.conf"
+  echo "$1.example.com $(cat "$3/etc/ssh/ssh_host_ed25519_key.pub")" >> "$work/known_hosts"
+}
+
+# boot HOST: starts it with a fresh system.
+boot() {
+  case $1 in c) suite=trixie ;; e) suite=bullseye ;; *) suite=bookworm ;; esac
+  number=$(echo "$1" | tr a-e 1-5)
+  root=$(mktemp -d "$work/$1-XXXX")
+  install_system "$1" "$suite" "$root"
+  ip netns add "$1"
+  attach "$1" eth0 public "192.0.2.1$number"
+  attach "$1" eth1 private "10.99.0.1$number"
+  ip -netns "$1" route add default via 192.0.2.1
+  (
+    enter_cgroup "${work##*/}-${root##*/}"
+    SYSTEMD_NSPAWN_API_VFS_WRITABLE=network SYSTEMD_SECCOMP=0 exec systemd-nspawn --quiet --directory "$root" --boot \
+      --network-namespace-path "/run/netns/$1" --bind-ro "$SYSTEMS/$suite/mirror:/srv/mirror" --resolv-conf=off --link-journal=no \
+      --capability=all --register=no --keep-unit --console=passive
+  ) >"$work/$1.log" 2>&1 &
+  echo $! > "$work/$1.pid"
+  retried on "$1" systemctl is-active --quiet ssh 2>/dev/null || { cat "$work/$1.log"; return 1; }
+  on "$1" sh -e >/dev/null <<'END'
+# systemd-nspawn mounts read-only what the engine must write to.
+awk '$3 ~ /^cgroup/ || $2 == "/sys/devices" { print $2 }' /proc/self/mounts | xargs -n 1 mount -o remount,bind,rw
+mount -o remount,bind,noexec /tmp
+ufw logging off
+ufw limit 22/tcp
+ufw --force enable
+END
+}
+
+# power_off HOST: disconnects it first, so that no peer sees its connections close.
+power_off() {
+  [ -e "$work/$1.pid" ] || return 0
+  ip link delete "$1-eth0"
+  ip link delete "$1-eth1"
+  kill -KILL "$(init_of "$1")"
+  ip netns delete "$1"
+  rm "$work/$1.pid"
+}
+
+running_hosts() { find "$work" -maxdepth 1 -name '?.pid' -printf '%.1f\n' | sort; }
+
+print_journals() {
+  for host in $(running_hosts); do
+    echo "==> the journal of $host"
+    on "$host" journalctl --unit 'stackd*' --lines 40 --no-pager || true
+  done
+}
