@@ -8,6 +8,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -158,6 +159,11 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
      * are skipped, so the cost is roughly proportional to the number of changes.
      */
     public void forEachChange(Table<K, V> after, BiConsumer<K, V> put, Consumer<K> removed) {
+        forEachChange(after, Object::equals, put, removed);
+    }
+
+    /** Like the method above, but {@code same} compares two values of a key. It must be true for identical objects. */
+    public void forEachChange(Table<K, V> after, BiPredicate<V, V> same, BiConsumer<K, V> put, Consumer<K> removed) {
         var old = new Cursor<>(root);
         var updated = new Cursor<>(after.root);
         while (!old.isEmpty() && !updated.isEmpty()) {
@@ -166,7 +172,7 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
                 updated.pop();
             } else if (!old.expand(updated.height()) && !updated.expand(0)) {
                 int order = old.row().key.compareTo(updated.row().key);
-                if (order > 0 || (order == 0 && !old.row().value.equals(updated.row().value))) {
+                if (order > 0 || (order == 0 && !same.test(old.row().value, updated.row().value))) {
                     put.accept(updated.row().key, updated.row().value);
                 } else if (order < 0) {
                     removed.accept(old.row().key);

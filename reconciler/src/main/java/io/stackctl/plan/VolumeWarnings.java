@@ -3,7 +3,6 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.spec.AnonymousVolumes;
@@ -13,6 +12,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.storage.SharedStorage;
+import io.stackctl.storage.TasksBySpec;
 import io.stackctl.volume.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -123,24 +124,21 @@ final class VolumeWarnings {
 
     private SortedMap<String, SortedMap<NodeId, FirstUse>> firstUses(SortedSet<String> names) {
         var firstUses = new TreeMap<String, SortedMap<NodeId, FirstUse>>();
-        var volumes = new TreeMap<SpecKey, List<MountSpec.Volume>>();
-        draft.state().tasks().byService().forEach((_, tasks) -> {
-            for (var task : tasks) {
-                if (task.node().isEmpty() || task.status().container().isEmpty()) {
-                    continue;
-                }
-                var used = volumes.computeIfAbsent(
-                        task.spec(),
-                        key -> namedVolumes(draft.state().spec(key))
-                                .filter(volume -> names.contains(volume.name().orElseThrow()))
-                                .toList());
-                for (var volume : used) {
-                    firstUses
-                            .computeIfAbsent(volume.name().orElseThrow(), _ -> new TreeMap<>())
-                            .merge(task.node().get(), new FirstUse(task, volume), VolumeWarnings::earlier);
-                }
+        Predicate<MountSpec.Volume> wanted =
+                volume -> names.contains(volume.name().orElseThrow());
+        var users =
+                TasksBySpec.matching(draft.state(), spec -> namedVolumes(spec).anyMatch(wanted));
+        for (var task : users.toList()) {
+            if (task.node().isEmpty() || task.status().container().isEmpty()) {
+                continue;
             }
-        });
+            for (var volume :
+                    namedVolumes(draft.state().spec(task.spec())).filter(wanted).toList()) {
+                firstUses
+                        .computeIfAbsent(volume.name().orElseThrow(), _ -> new TreeMap<>())
+                        .merge(task.node().get(), new FirstUse(task, volume), VolumeWarnings::earlier);
+            }
+        }
         return firstUses;
     }
 

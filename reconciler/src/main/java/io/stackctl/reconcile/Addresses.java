@@ -10,6 +10,7 @@ import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.NetworkAttachment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -147,7 +148,7 @@ final class Addresses {
                 + network.subnet().orElseThrow() + ": " + draft.addresses().count(network) + " in use)";
     }
 
-    /** Records the allocated addresses in the tick's {@link AddressUsage}. */
+    /** Records the addresses from {@link #allocate} in the tick's {@link AddressUsage}. */
     static void markUsed(TickDraft draft, List<Change> changes) {
         for (var change : changes) {
             if (change instanceof Change.PutTask(var task)) {
@@ -156,8 +157,18 @@ final class Addresses {
                             draft.state().networks().get(taskAddress.network()).orElseThrow();
                     draft.addresses().markUsed(network, taskAddress.address());
                 }
-            } else if (change instanceof Change.PutNetwork(var network)) {
-                network.gateways().values().forEach(address -> draft.addresses().markUsed(network, address));
+            }
+        }
+    }
+
+    /** Records the addresses from {@link #allocateGateways} in the tick's {@link AddressUsage}. */
+    static void markGatewaysUsed(TickDraft draft, List<Change> changes, NodeId node) {
+        for (var change : changes) {
+            if (change instanceof Change.PutNetwork(var network)) {
+                draft.addresses()
+                        .markUsed(
+                                network,
+                                Objects.requireNonNull(network.gateways().get(node)));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
@@ -13,6 +14,9 @@ import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.Workload;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.TasksBySpec;
 import io.stackctl.volume.VolumeMount;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,11 +33,11 @@ import java.util.function.Function;
 /*
  * A tick is a function of its inputs, so a service that needed nothing in the last tick needs nothing now if its inputs
  * are the same objects. Its inputs are the service, its tasks, their nodes (all nodes for a global service), the
- * settings, its stack and, if it depends on them, the nodes' applied revisions and the time. A stored spec is modified
- * in place only in a tick that examines its service. A service that waits for anything else, such as capacity, is
- * examined in every tick. Comparing by identity is safe: at worst, an equal but distinct object is examined again.
- * Services and their tasks are both in ID order and are iterated together, so a tick over 10,000 idle services needs no
- * lookups.
+ * settings, its stack and, if it depends on them, the volumes, the nodes' applied revisions and the time.
+ * A stored spec is modified in place only in a tick that examines its service. A service that waits for anything else,
+ * such as capacity, is examined in every tick. Comparing by identity is safe: at worst, an equal but distinct object is
+ * examined again. Services and their tasks are both in ID order and are iterated together, so a tick over 10,000 idle
+ * services needs no lookups.
  */
 /**
  * A cache that a leader keeps between ticks to skip unchanged services. It is not state: an empty memo leads to the
@@ -63,6 +67,11 @@ public final class Memo {
     private SortedSet<Workload> skipped = Collections.emptySortedSet();
 
     private Duration wallOffset = Duration.ZERO;
+    private Table<NodeId, Node> knownNodes = Table.empty();
+
+    /** Whether a network may have the gateway of a removed node. There are about as many gateways to check as tasks. */
+    private boolean staleGateways = true;
+
     private final Optional<TickBatches> batches;
 
     /** Creates an empty memo. The first tick that uses it examines everything. */
@@ -85,7 +94,10 @@ public final class Memo {
     TickWork workFor(ClusterState state, Observed observed) {
         boolean first = lastExaminedState.isEmpty();
         var work = allWork(state, observed).without(observed.skipped(), state);
-        return first || batches.isEmpty() ? work : batches.get().next(work, state, observed);
+        knownNodes.forEachChange(state.nodes(), (_, _) -> {}, _ -> staleGateways = true);
+        knownNodes = state.nodes();
+        var batch = first || batches.isEmpty() ? work : batches.get().next(work, state, observed);
+        return new TickWork(batch.dirtyServices(), batch.sweeps(), batch.wakeAt(), staleGateways);
     }
 
     /** Returns all work that is due, and keeps in the memo only the services that are still idle. */
@@ -93,6 +105,7 @@ public final class Memo {
         if (!skipped.equals(observed.skipped())) {
             // Force a full pass: the last one did not cover the workloads that were skipped then.
             skipped = observed.skipped();
+            staleGateways = true;
             lastSweptState = Optional.empty();
         }
         // Setting the wall clock invalidates the wake-up times of scheduled services.
@@ -129,6 +142,7 @@ public final class Memo {
         var applied = NodeSyncProgress.of(state, observed).applied();
         var changedStacks = changedStacks(lastExaminedState.orElseThrow(), state);
         var changedNodes = changedNodes(lastExaminedState.orElseThrow(), state);
+        var volumeUsers = affectedByVolumes(lastExaminedState.orElseThrow(), state);
         var dirtyServices = new ArrayList<ServiceId>();
         var stillIdleServices = new ArrayList<IdleService>(idle.size());
         var wakeAt = Optional.<Instant>empty();
@@ -143,6 +157,7 @@ public final class Memo {
             if (next < idle.size()
                     && staysIdle(idle.get(next), service, serviceTasks, applied, observed.now())
                     && service.stack().filter(changedStacks::contains).isEmpty()
+                    && !volumeUsers.contains(service.id())
                     && !dependsOnAny(changedNodes, state, service, serviceTasks)) {
                 stillIdleServices.add(idle.get(next));
                 wakeAt = WakeConditions.earliest(wakeAt, idle.get(next).wakeAt());
@@ -166,6 +181,7 @@ public final class Memo {
                 && before.nodes() == state.nodes()
                 && before.tasks() == state.tasks()
                 && before.stacks() == state.stacks()
+                && before.volumes() == state.volumes()
                 && all.wakeAt().map(observed.now()::isBefore).orElse(true)
                 && all.applied()
                         .map(known -> known.equals(
@@ -212,13 +228,24 @@ public final class Memo {
                 && idle.applied().map(applied::equals).orElse(true);
     }
 
-    @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see staysIdle.
     private static boolean sameClusterInputs(ClusterState before, ClusterState after) {
-        return before.settings().equalsExceptLastSubnet(after.settings())
-                && (before.volumes() == after.volumes() || onlyStandbysAdvanced(before.volumes(), after.volumes()));
+        return before.settings().equalsExceptLastSubnet(after.settings());
     }
 
-    /** Every copy to a standby changes the volume's record, which must not make the next tick examine every service. */
+    /** The services that a change to the volume records can affect; none if there was no such change. */
+    @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see staysIdle.
+    private static Set<ServiceId> affectedByVolumes(ClusterState before, ClusterState after) {
+        return before.volumes() == after.volumes() || onlyStandbysAdvanced(before.volumes(), after.volumes())
+                ? Collections.emptySortedSet()
+                : TasksBySpec.services(after, Memo::dependsOnVolumes);
+    }
+
+    /** Co-located services also depend on the volumes of their peers, but they are never idle. */
+    private static boolean dependsOnVolumes(ServiceSpec spec) {
+        return !AnonymousVolumes.mounts(spec).isEmpty() || VolumeMount.any(spec);
+    }
+
+    /** Every copy to a standby changes the volume's record, which must not make the next tick examine services. */
     private static boolean onlyStandbysAdvanced(Table<String, LocalVolume> before, Table<String, LocalVolume> after) {
         var others = new ArrayList<String>();
         before.forEachChange(
@@ -275,6 +302,8 @@ public final class Memo {
             lastSweptState =
                     draft.reachedChangeLimit() || draft.needsAnotherSweep() ? Optional.empty() : Optional.of(state);
             sweepAt = draft.wakeConditions().clusterTimer();
+            staleGateways = staleGateways
+                    && (draft.reachedChangeLimit() || !draft.state().networks().equals(state.networks()));
         }
         if (draft.reachedChangeLimit()) {
             return; // Mark nothing idle: a service whose changes did not fit in the tick would look idle.

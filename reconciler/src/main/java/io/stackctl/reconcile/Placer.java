@@ -215,7 +215,7 @@ final class Placer implements Stage {
                 changes.add(new Change.PutTask(
                         task.on(node, draft.now(), ReachabilityGate.placementRevision(draft, task))));
                 if (draft.put(changes)) {
-                    Addresses.markUsed(draft, gateways);
+                    Addresses.markGatewaysUsed(draft, gateways, node);
                 }
             }
         }

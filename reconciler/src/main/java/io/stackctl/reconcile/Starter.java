@@ -17,6 +17,7 @@ final class Starter implements Stage {
     public void run(TickDraft draft) {
         var order = new StartOrder(draft);
         var writers = new Writers(draft);
+        var gate = new ReachabilityGate(draft);
         for (var service : draft.services()) {
             if (service.removing()) {
                 continue;
@@ -34,7 +35,7 @@ final class Starter implements Stage {
                             // wait can succeed, depends on other services.
                             draft.keepAwake(service);
                         }
-                        start(draft, order, writers, service, place, task);
+                        start(draft, order, writers, gate, service, place, task);
                     }
                 }
             }
@@ -51,7 +52,13 @@ final class Starter implements Stage {
     }
 
     private static void start(
-            TickDraft draft, StartOrder order, Writers writers, Service service, Place place, Task task) {
+            TickDraft draft,
+            StartOrder order,
+            Writers writers,
+            ReachabilityGate gate,
+            Service service,
+            Place place,
+            Task task) {
         var leaseHolder = Leases.blockingTask(draft, place, task);
         leaseHolder.ifPresent(holder -> Leases.wakeAtExpiry(draft, service, holder));
         if (draft.now().isBefore(task.notBefore())) {
@@ -67,7 +74,7 @@ final class Starter implements Stage {
                     .or(() -> NamespaceJoins.waitReason(draft, task));
             if (obstacle.isPresent()) {
                 markWaiting(draft, service, task, obstacle.get());
-            } else if (ReachabilityGate.mayStart(draft, service, task)) {
+            } else if (gate.mayStart(service, task)) {
                 var job = draft.spec(task).mode().job();
                 draft.put(clearWaiting(draft, task).withDesiredState(job ? Desired.COMPLETE : Desired.RUNNING));
             }

@@ -153,6 +153,10 @@ final class TickDraft {
         return work.sweeps();
     }
 
+    boolean checksGateways() {
+        return work.checksGateways();
+    }
+
     /**
      * Makes the next tick also examine objects other than services and tasks. Call it when the outcome for such an
      * object depends on tasks.

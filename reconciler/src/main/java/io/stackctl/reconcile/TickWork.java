@@ -15,8 +15,13 @@ import java.util.SortedSet;
  * @param dirtyServices the services that may need changes, in ID order
  * @param sweeps whether objects other than services and tasks may need changes
  * @param wakeAt the earliest time at which a currently idle service must be examined again
+ * @param checksGateways whether a sweep must look for the gateways of removed nodes
  */
-record TickWork(List<ServiceId> dirtyServices, boolean sweeps, Optional<Instant> wakeAt) {
+record TickWork(List<ServiceId> dirtyServices, boolean sweeps, Optional<Instant> wakeAt, boolean checksGateways) {
+    TickWork(List<ServiceId> dirtyServices, boolean sweeps, Optional<Instant> wakeAt) {
+        this(dirtyServices, sweeps, wakeAt, true);
+    }
+
     static TickWork everything(ClusterState state) {
         return new TickWork(state.services().keys().toList(), true, Optional.empty());
     }
@@ -31,7 +36,7 @@ record TickWork(List<ServiceId> dirtyServices, boolean sweeps, Optional<Instant>
                         .filter(workload -> skipped.contains(workload))
                         .isEmpty())
                 .toList();
-        return new TickWork(remaining, sweeps, wakeAt);
+        return new TickWork(remaining, sweeps, wakeAt, checksGateways);
     }
 
     boolean has(ServiceId service) {

@@ -89,7 +89,8 @@ final class UnreferencedObjects {
                 if (!inUse && !(ownerRemoved && ownerHasServices)) {
                     remove(draft, network.id());
                 }
-            } else if (!nodes.containsAll(network.gateways().keySet())) {
+            } else if (draft.checksGateways()
+                    && !nodes.containsAll(network.gateways().keySet())) {
                 dropGateways(draft, network);
             }
         }

@@ -19,6 +19,7 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.TasksBySpec;
 import io.stackctl.storage.WrittenStorage;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +83,12 @@ final class Writers {
 
     /** Whether a rival may ever outrank the task while its service and stack stay as they are. */
     boolean mayLoseStorage(Task task) {
-        return writers(task).stream().anyMatch(writer -> writer.rank() != Rank.CURRENT);
+        for (Writer writer : writers(task)) {
+            if (writer.rank() != Rank.CURRENT) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean mayRun(Task task) {
@@ -232,20 +238,16 @@ final class Writers {
     /** Missing specs are skipped, because a quarantined service may have lost one. */
     private static Map<String, Map<ServiceId, List<TaskKey>>> indexLiveTasks(ClusterState state) {
         Map<String, Map<ServiceId, List<TaskKey>>> index = new TreeMap<>();
-        for (Service service : state.services()) {
-            Optional<ServiceSpec> current = state.specs().get(service.spec());
-            boolean hasMounts = current.isPresent()
-                    && !AnonymousVolumes.mounts(current.get()).isEmpty();
-            for (Task task : state.tasks().of(service.id())) {
-                boolean mayHaveMounts = hasMounts || !task.version().equals(service.version());
-                if (!task.alive() || !mayHaveMounts || !state.specs().contains(task.spec())) {
-                    continue;
-                }
-                for (WrittenStorage storage : WrittenStorage.of(state.spec(task.spec()), task.slot())) {
-                    index.computeIfAbsent(storage.name(), _ -> new TreeMap<>())
-                            .computeIfAbsent(service.id(), _ -> new ArrayList<>())
-                            .add(task.key());
-                }
+        var withMounts = TasksBySpec.matching(
+                state, spec -> !AnonymousVolumes.mounts(spec).isEmpty());
+        for (Task task : withMounts.toList()) {
+            if (!task.alive() || !state.services().contains(task.service())) {
+                continue;
+            }
+            for (WrittenStorage storage : WrittenStorage.of(state.spec(task.spec()), task.slot())) {
+                index.computeIfAbsent(storage.name(), _ -> new TreeMap<>())
+                        .computeIfAbsent(task.service(), _ -> new ArrayList<>())
+                        .add(task.key());
             }
         }
         return index;

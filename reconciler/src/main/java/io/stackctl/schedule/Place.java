@@ -40,7 +40,13 @@ public record Place(Slot slot, List<Task> tasks) {
         if (tasks.size() == 1) {
             return tasks.getFirst().occupiesSlot() ? tasks : List.of();
         }
-        return tasks.stream().filter(Task::occupiesSlot).toList();
+        var occupants = new ArrayList<Task>(2);
+        for (var task : tasks) {
+            if (task.occupiesSlot()) {
+                occupants.add(task);
+            }
+        }
+        return List.copyOf(occupants);
     }
 
     public boolean isOccupied() {

@@ -145,7 +145,9 @@ public record ServiceSpec(
      * stackctl implements those in the managers and the nodes' load balancers, so they change in place.
      */
     public boolean keepsTasksOf(ServiceSpec other) {
-        return container.equals(other.container)
+        // Most updates change the image, which a record's equals method compares last.
+        return container.image().equals(other.container.image())
+                && container.equals(other.container)
                 && resources.equals(other.resources)
                 && networks.equals(other.networks)
                 && hostPorts().equals(other.hostPorts())

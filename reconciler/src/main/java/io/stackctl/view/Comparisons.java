@@ -20,7 +20,7 @@ public interface Comparisons {
     Comparisons ANEW = UNCACHED;
 
     /**
-     * {@code difference} must be a pure function of its immutable arguments, and the same instance on every call, so
+     * {@code difference} must be a pure function of its immutable arguments, and an equal object on every call, so
      * that results can be cached.
      */
     <T, D> D between(T before, T after, BiFunction<T, T, D> difference);

@@ -28,6 +28,8 @@ final class GuardedViews {
                         () -> Optional.of(Assignments.of(state, task)),
                         () -> FallbackAssignments.of(state, task, onNode.get(task.key())).stream()
                                 .findFirst())
+                // Most changes of a task are status reports, which leave its assignment as it is.
+                .filter(assignment -> !onNode.get(task.key()).equals(Optional.of(assignment)))
                 .map(assignment -> byNode.with(node, onNode.with(task.key(), assignment)))
                 .orElse(byNode);
     }

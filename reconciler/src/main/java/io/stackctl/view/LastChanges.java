@@ -51,15 +51,7 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
             return everything(revision);
         }
         collect(before.byNode(), after.byNode(), changedNodes);
-        collect(before.common().zones().byNetwork(), after.common().zones().byNetwork(), changedNetworks);
-        collect(
-                before.common().endpoints().byNetwork(),
-                after.common().endpoints().byNetwork(),
-                changedNetworks);
-        collect(
-                before.common().services().byNetwork(),
-                after.common().services().byNetwork(),
-                changedNetworks);
+        collectNetworks(before.common(), after.common(), changedNetworks);
         return new LastChanges(
                 shared, withRevision(nodes, changedNodes, revision), withRevision(networks, changedNetworks, revision));
     }
@@ -80,6 +72,13 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
                 || !before.state()
                         .settings()
                         .equalsExceptLastSubnet(after.state().settings());
+    }
+
+    /** Adds the networks whose DNS zone or addresses differ. */
+    static void collectNetworks(Common before, Common after, Set<NetworkId> changed) {
+        collect(before.zones().byNetwork(), after.zones().byNetwork(), changed);
+        collect(before.endpoints().byNetwork(), after.endpoints().byNetwork(), changed);
+        collect(before.services().byNetwork(), after.services().byNetwork(), changed);
     }
 
     private static <K extends Comparable<K>, V> void collect(Table<K, V> before, Table<K, V> after, Set<K> changed) {

@@ -9,7 +9,6 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -38,12 +37,12 @@ public record NodePicture(
         Optional<Transit> transit,
         SortedMap<NetworkId, Table<Ipv4Address, List<Ipv4Address>>> services) {
     public NodePicture {
-        tasks = Immutable.sorted((Map<TaskKey, TaskAssignment>) tasks);
-        networks = Immutable.sorted((Map<NetworkId, NetworkAssignment>) networks);
-        zones = Immutable.sorted((Map<NetworkId, DnsZone>) zones);
+        tasks = TableMap.immutable(tasks);
+        networks = TableMap.immutable(networks);
+        zones = TableMap.immutable(zones);
         frontends = List.copyOf(frontends);
-        endpoints = Immutable.sorted((Map<NetworkId, Table<Ipv4Address, String>>) endpoints);
-        services = Immutable.sorted((Map<NetworkId, Table<Ipv4Address, List<Ipv4Address>>>) services);
+        endpoints = TableMap.immutable(endpoints);
+        services = TableMap.immutable(services);
     }
 
     /** For a node without overlay networking. */

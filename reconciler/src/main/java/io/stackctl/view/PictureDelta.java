@@ -45,6 +45,8 @@ public record PictureDelta(
 
     private static final BiFunction<List<Frontend>, List<Frontend>, Optional<FrontendDelta>> FRONTEND_DIFF =
             FrontendDelta::tryBetween;
+    private static final BiFunction<Table<Ipv4Address, String>, Table<Ipv4Address, String>, AddressTableDelta<String>>
+            ENDPOINT_DIFF = AddressTableDelta::between;
 
     public PictureDelta {
         tasks = Immutable.sorted((Map<TaskKey, TaskAssignment>) tasks);
@@ -85,12 +87,17 @@ public record PictureDelta(
 
     /** Computes the delta for nodes that accept DNS zones and published ports only in full. */
     public static PictureDelta between(NodePicture before, NodePicture after) {
+        return between(before, after, Comparisons.UNCACHED);
+    }
+
+    /** {@code comparisons} is shared by all callers that send the same change to other nodes. */
+    public static PictureDelta between(NodePicture before, NodePicture after, Comparisons comparisons) {
         return between(
                 before,
                 after,
                 addedOrChanged(before.zones(), after.zones()),
                 before.frontends().equals(after.frontends()) ? Optional.empty() : Optional.of(after.frontends()),
-                Comparisons.UNCACHED,
+                comparisons,
                 Immutable.emptyMap(),
                 FrontendDelta.NONE);
     }
@@ -104,11 +111,11 @@ public record PictureDelta(
     public static PictureDelta inDetail(NodePicture before, NodePicture after, Comparisons comparisons) {
         var zones = new TreeMap<NetworkId, DnsZone>();
         var names = new TreeMap<NetworkId, ZoneDelta>();
-        after.zones().forEach((network, zone) -> {
+        TableMap.forEachReplaced(before.zones(), after.zones(), (network, zone) -> {
             var old = before.zones().get(network);
             if (old == null) {
                 zones.put(network, zone);
-            } else if (!isSame(old, zone)) {
+            } else {
                 names.put(network, comparisons.between(old, zone, ZONE_DIFF));
             }
         });
@@ -134,17 +141,10 @@ public record PictureDelta(
             FrontendDelta ports) {
         var endpoints = new TreeMap<NetworkId, SortedMap<Ipv4Address, String>>();
         var removedAddresses = new TreeMap<NetworkId, SortedSet<Ipv4Address>>();
-        after.endpoints()
-                .forEach((network, current) -> before.endpoints()
-                        .getOrDefault(network, Table.empty())
-                        .forEachChange(
-                                current,
-                                (address, node) -> endpoints
-                                        .computeIfAbsent(network, _ -> new TreeMap<>())
-                                        .put(address, node),
-                                address -> removedAddresses
-                                        .computeIfAbsent(network, _ -> new TreeSet<>())
-                                        .add(address)));
+        TableMap.forEachReplaced(before.endpoints(), after.endpoints(), (network, current) -> {
+            var old = before.endpoints().getOrDefault(network, Table.empty());
+            comparisons.between(old, current, ENDPOINT_DIFF).addTo(network, endpoints, removedAddresses);
+        });
         return new PictureDelta(
                 addedOrChanged(before.tasks(), after.tasks()),
                 removed(before.tasks(), after.tasks()),
@@ -231,17 +231,13 @@ public record PictureDelta(
     private static <K extends Comparable<K>, V> SortedMap<K, V> addedOrChanged(
             SortedMap<K, V> before, SortedMap<K, V> after) {
         var put = new TreeMap<K, V>();
-        after.forEach((key, value) -> {
-            if (!value.equals(before.get(key))) {
-                put.put(key, value);
-            }
-        });
+        TableMap.tableOf(before).forEachChange(TableMap.tableOf(after), put::put, _ -> {});
         return put;
     }
 
     private static <K extends Comparable<K>, V> SortedSet<K> removed(SortedMap<K, V> before, SortedMap<K, V> after) {
-        var removed = new TreeSet<K>(before.keySet());
-        removed.removeAll(after.keySet());
+        var removed = new TreeSet<K>();
+        TableMap.tableOf(before).forEachChange(TableMap.tableOf(after), (_, _) -> true, (_, _) -> {}, removed::add);
         return removed;
     }
 
@@ -251,10 +247,5 @@ public record PictureDelta(
         merged.putAll(put);
         merged.keySet().removeAll(removed);
         return merged;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // The Zones class reuses the object of an unchanged zone.
-    private static boolean isSame(DnsZone before, DnsZone after) {
-        return before == after;
     }
 }

@@ -4,7 +4,6 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
-import io.stackctl.cluster.NetworkIndex;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -349,44 +347,15 @@ public record Pictures(
 
     /** The desired state of the node. */
     public NodePicture picture(NodeId node) {
-        var tasks = new TreeMap<TaskKey, TaskAssignment>();
-        var networks = new TreeMap<NetworkId, NetworkAssignment>();
-        var zones = new TreeMap<NetworkId, DnsZone>();
-        var endpoints = new TreeMap<NetworkId, Table<Ipv4Address, String>>();
-        var virtualIps = new TreeMap<NetworkId, Table<Ipv4Address, List<Ipv4Address>>>();
-        boolean supportsVirtualIps = state.nodes()
-                .get(node)
-                .filter(it -> it.description().serviceAddresses())
-                .isPresent();
-        byNode.get(node).orElse(Table.empty()).forEach(tasks::put);
-        var networkIds = networksOf(tasks.values());
-        NetworkIndex.withRanges(state)
-                .filter(network -> network.ranges().containsKey(node))
-                .forEach(network -> networkIds.add(network.id()));
-        for (var id : networkIds) {
-            Assignments.of(state, id, node).ifPresent(network -> {
-                networks.put(id, network);
-                network.tunnel().ifPresent(_ -> {
-                    endpoints.put(id, common.endpoints().of(id));
-                    virtualIps.put(id, common.services().of(id));
-                });
-            });
-            var zone = common.zones().of(id);
-            zones.put(id, supportsVirtualIps && virtualIps.containsKey(id) ? zone.toServices() : zone.toTasks());
-        }
-        return new NodePicture(
-                state.revision(),
-                node,
-                tasks,
-                networks,
-                zones,
-                common.frontends(),
-                endpoints,
-                transit(node),
-                virtualIps);
+        return new NodeStateBuilder(this, node).fromScratch();
     }
 
-    private Optional<Transit> transit(NodeId node) {
+    /** Like {@link #picture}, but reuses the unchanged parts of {@code known}, the node's state in {@code before}. */
+    public NodePicture pictureAfter(Pictures before, NodePicture known, Comparisons comparisons) {
+        return new NodeStateBuilder(this, known.node()).from(before, known, comparisons);
+    }
+
+    Optional<Transit> transit(NodeId node) {
         return transit(state, node)
                 .filter(address -> common.nodes().hostAddresses().containsKey(address))
                 .map(address -> new Transit(
@@ -399,12 +368,6 @@ public record Pictures(
 
     private static Optional<Ipv4Address> transit(ClusterState state, NodeId node) {
         return state.nodes().get(node).flatMap(Node::transit);
-    }
-
-    private static SortedSet<NetworkId> networksOf(Collection<TaskAssignment> tasks) {
-        var ids = new TreeSet<NetworkId>();
-        tasks.forEach(task -> task.addresses().forEach(taskAddress -> ids.add(taskAddress.network())));
-        return ids;
     }
 
     /** Removes a task from its previous node, unless that node is {@code currentNode}. */

@@ -24,8 +24,11 @@ public record ServiceAddressDelta(
         SortedMap<NetworkId, SortedSet<Ipv4Address>> removed) {
     public static final ServiceAddressDelta NONE = new ServiceAddressDelta(Immutable.emptyMap(), Immutable.emptyMap());
 
-    private static final BiFunction<List<Ipv4Address>, List<Ipv4Address>, AddressChange> ADDRESS_DIFF =
-            AddressChange::between;
+    private static final BiFunction<
+                    Table<Ipv4Address, List<Ipv4Address>>,
+                    Table<Ipv4Address, List<Ipv4Address>>,
+                    AddressTableDelta<AddressChange>>
+            NETWORK_DIFF = ServiceAddressDelta::inNetwork;
 
     public ServiceAddressDelta {
         changed = Immutable.sorted((Map<NetworkId, SortedMap<Ipv4Address, AddressChange>>) changed);
@@ -35,16 +38,19 @@ public record ServiceAddressDelta(
     static ServiceAddressDelta between(NodePicture before, NodePicture after, Comparisons comparisons) {
         var changed = new TreeMap<NetworkId, SortedMap<Ipv4Address, AddressChange>>();
         var removed = new TreeMap<NetworkId, SortedSet<Ipv4Address>>();
-        after.services().forEach((network, current) -> {
+        TableMap.forEachReplaced(before.services(), after.services(), (network, current) -> {
             var old = before.services().getOrDefault(network, Table.empty());
-            old.forEachChange(
-                    current,
-                    (address, tasks) -> changed.computeIfAbsent(network, _ -> new TreeMap<>())
-                            .put(address, comparisons.between(old.get(address).orElse(List.of()), tasks, ADDRESS_DIFF)),
-                    address -> removed.computeIfAbsent(network, _ -> new TreeSet<>())
-                            .add(address));
+            comparisons.between(old, current, NETWORK_DIFF).addTo(network, changed, removed);
         });
         return new ServiceAddressDelta(changed, removed);
+    }
+
+    private static AddressTableDelta<AddressChange> inNetwork(
+            Table<Ipv4Address, List<Ipv4Address>> before, Table<Ipv4Address, List<Ipv4Address>> after) {
+        return AddressTableDelta.between(
+                before,
+                after,
+                (address, tasks) -> AddressChange.between(before.get(address).orElse(List.of()), tasks));
     }
 
     public boolean isEmpty() {

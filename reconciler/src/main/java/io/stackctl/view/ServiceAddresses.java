@@ -2,11 +2,14 @@ package io.stackctl.view;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Table;
 import io.stackctl.spec.Ipv4Address;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
  * The virtual IPs by network, each with the sorted addresses of its serving tasks. Tasks on nodes that other nodes
@@ -44,13 +47,11 @@ public record ServiceAddresses(Table<NetworkId, Table<Ipv4Address, List<Ipv4Addr
     }
 
     private static List<Ipv4Address> serving(ClusterState state, Service service, NetworkId network) {
-        return ServiceDnsNames.serving(state.tasks().of(service.id())).stream()
-                .filter(task -> task.node()
-                        .flatMap(node -> Endpoints.address(state, node))
-                        .isPresent())
-                .flatMap(task ->
-                        ServiceDnsNames.addressOn(task, network).map(Stream::of).orElseGet(Stream::empty))
-                .sorted()
-                .toList();
+        var reachableNodes = new LinkedHashMap<NodeId, Boolean>();
+        Predicate<NodeId> reachable = node -> reachableNodes.computeIfAbsent(
+                node, _ -> Endpoints.address(state, node).isPresent());
+        var tasks = new ArrayList<>(ServiceDnsNames.serving(state.tasks().of(service.id())));
+        tasks.removeIf(task -> task.node().filter(reachable).isEmpty());
+        return ServiceDnsNames.sortedAddresses(tasks, network);
     }
 }

@@ -3,7 +3,6 @@ package io.stackctl.view;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Serving;
-import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
@@ -11,7 +10,7 @@ import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,8 +19,6 @@ import java.util.function.Predicate;
 
 /** Computes the DNS names that one service contributes to one network. */
 final class ServiceDnsNames {
-    private static final Comparator<Task> BY_SLOT =
-            Comparator.<Task, Slot>comparing(Task::slot).thenComparing(Task::creationOrder);
 
     private ServiceDnsNames() {}
 
@@ -34,11 +31,7 @@ final class ServiceDnsNames {
     static SortedMap<String, List<Ipv4Address>> of(
             ServiceSpec spec, NetworkAttachment attachment, NetworkId network, Table<TaskId, Task> tasks) {
         var serving = serving(tasks);
-        var addresses = (serving.isEmpty() ? starting(tasks) : serving)
-                .stream()
-                        .flatMap(task -> addressOn(task, network).stream())
-                        .sorted()
-                        .toList();
+        var addresses = sortedAddresses(serving.isEmpty() ? starting(tasks) : serving, network);
         var names = new TreeMap<String, List<Ipv4Address>>();
         for (var name : attachment.names(spec.name())) {
             names.put(name, addresses);
@@ -47,7 +40,7 @@ final class ServiceDnsNames {
         return names;
     }
 
-    /** The tasks that the load balancers send traffic to, in slot order. */
+    /** The tasks that the load balancers send traffic to, in ID order. */
     static List<Task> serving(Table<TaskId, Task> tasks) {
         return select(tasks, task -> task.serving() instanceof Serving.In && task.alive());
     }
@@ -83,11 +76,20 @@ final class ServiceDnsNames {
                 selected.add(task);
             }
         }
-        selected.sort(BY_SLOT);
+
         return selected;
     }
 
-    static Optional<Ipv4Address> addressOn(Task task, NetworkId network) {
+    static List<Ipv4Address> sortedAddresses(List<Task> tasks, NetworkId network) {
+        var addresses = new ArrayList<Ipv4Address>(tasks.size());
+        for (var task : tasks) {
+            addressOn(task, network).ifPresent(addresses::add);
+        }
+        Collections.sort(addresses);
+        return List.copyOf(addresses);
+    }
+
+    private static Optional<Ipv4Address> addressOn(Task task, NetworkId network) {
         for (var taskAddress : task.addresses()) {
             if (taskAddress.network().equals(network)) {
                 return Optional.of(taskAddress.address());

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.TasksBySpec;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +49,9 @@ final class SharedStorageUse {
     }
 
     private boolean mayHaveNewerData(ServiceSpec spec, Slot slot) {
-        List<Task> runs = state.tasks().values().filter(this::hasMountedVolume).toList();
+        List<Task> runs = TasksBySpec.matching(state, VolumeMount::any)
+                .filter(this::hasMountedVolume)
+                .toList();
         if (runs.isEmpty()) {
             // Stopping or removing a service deletes its tasks, so nothing shows which storage it used last.
             return !volume.claims().isEmpty();

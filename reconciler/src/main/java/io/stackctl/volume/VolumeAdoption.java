@@ -14,6 +14,7 @@ import io.stackctl.spec.Namespace;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.SharedStorage;
+import io.stackctl.storage.TasksBySpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -104,16 +105,12 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                         || sharedStorage.isSharedEverywhere(name));
         if (!uses.isEmpty()) {
             // Skip volumes that running tasks mount: the reconciler records their location from those tasks.
-            state.tasks()
-                    .values()
+            TasksBySpec.matching(
+                            state, spec -> VolumeMount.any(spec) && !spec.mode().onEachNode())
                     .filter(task ->
                             task.shouldRun() && task.alive() && task.node().isPresent())
-                    .forEach(task -> state.specs()
-                            .get(task.spec())
-                            .filter(spec ->
-                                    VolumeMount.any(spec) && !spec.mode().onEachNode())
-                            .ifPresent(spec ->
-                                    VolumeMount.of(spec, task.slot()).forEach(mount -> uses.remove(mount.name()))));
+                    .flatMap(task -> VolumeMount.of(state.spec(task.spec()), task.slot()).stream())
+                    .forEach(mount -> uses.remove(mount.name()));
         }
         return uses;
     }

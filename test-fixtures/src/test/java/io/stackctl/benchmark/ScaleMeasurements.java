@@ -44,6 +44,9 @@ final class ScaleMeasurements {
     private final AtomicInteger repeated = new AtomicInteger();
     private Installation leader;
 
+    /** {@code cpu} is that of the busiest manager. A node acknowledges each of the {@code updates}. */
+    private record Work(Duration took, Duration cpu, long updates, long bytes) {}
+
     private interface Step {
         void run() throws Exception;
     }
@@ -114,7 +117,12 @@ final class ScaleMeasurements {
         }
         phase("Joining all nodes", () -> fleet.join(nodes, token("worker"), leader.address()));
         var placing = phase("Deploying and starting all tasks", this::place);
-        table.add("Tasks started per second", column, "", nodes * TASKS_PER_NODE / (placing.toNanos() / 1e9));
+        addWorkPerTask("started", nodes * TASKS_PER_NODE, placing);
+        table.add(
+                "Tasks started per second",
+                column,
+                "",
+                nodes * TASKS_PER_NODE / (placing.took().toNanos() / 1e9));
         // Without --detach, an unchanged deploy waits until the release has settled. This one began last.
         query(
                 "deploy",
@@ -125,10 +133,11 @@ final class ScaleMeasurements {
                         .toString(),
                 "rolling");
         smallRequests();
-        phase("Rolling update of 1,000 replicas, 100 at a time", () -> {
+        var rolling = phase("Rolling update of 1,000 replicas, 100 at a time", () -> {
             deploy("rolling", ROLLING.formatted("rolling:2", STACK_TASKS));
             awaitRunning("rolling:2", STACK_TASKS);
         });
+        addWorkPerTask("updated", STACK_TASKS, rolling);
         takeSnapshot();
         table.add("Peak memory of the leader", column, "MiB", peakMemory(leader));
         var killed = changeLeader();
@@ -248,10 +257,11 @@ final class ScaleMeasurements {
     }
 
     /** Records the duration of the step, and prints the CPU time of the busiest manager. */
-    private Duration phase(String name, Step step) throws Exception {
+    private Work phase(String name, Step step) throws Exception {
         var before = new HashMap<Long, Duration>();
         managers.forEach(manager -> before.put(manager.pid(), cpuTime(manager.pid())));
         long bytes = fleet.totals().bytes().sum();
+        long updates = fleet.totals().updates().sum();
         long begin = System.nanoTime();
         step.run();
         var took = since(begin);
@@ -263,7 +273,18 @@ final class ScaleMeasurements {
         System.out.printf(
                 "CPU time of the busiest manager: %s; sent to nodes: %,d MiB%n",
                 busiest, (fleet.totals().bytes().sum() - bytes) >> 20);
-        return took;
+        return new Work(
+                took,
+                busiest,
+                fleet.totals().updates().sum() - updates,
+                fleet.totals().bytes().sum() - bytes);
+    }
+
+    private void addWorkPerTask(String verb, double tasks, Work work) {
+        var suffix = " per " + verb + " task";
+        table.add("Leader's CPU time" + suffix, column, "ms", work.cpu().toMillis() / tasks);
+        table.add("Updates sent and acknowledged" + suffix, column, "", work.updates() / tasks);
+        table.add("Data sent" + suffix, column, "KiB", work.bytes() / 1024.0 / tasks);
     }
 
     private static Duration cpuTime(long pid) {

@@ -56,11 +56,21 @@ final class SimulatedFleet implements AutoCloseable {
      * @param own the transit addresses of the fleet's nodes
      * @param down the transit addresses that a manager has reported as down, which may include those of managers
      * @param bytes the size of all messages from managers
+     * @param updates the number of assignment messages
      */
-    record Totals(ConcurrentMap<String, Integer> running, Set<Integer> own, Set<Integer> down, LongAdder bytes) {}
+    record Totals(
+            ConcurrentMap<String, Integer> running,
+            Set<Integer> own,
+            Set<Integer> down,
+            LongAdder bytes,
+            LongAdder updates) {}
 
     private final Totals totals = new Totals(
-            new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet(), new LongAdder());
+            new ConcurrentHashMap<>(),
+            ConcurrentHashMap.newKeySet(),
+            ConcurrentHashMap.newKeySet(),
+            new LongAdder(),
+            new LongAdder());
     private final EventLoops loops = EventLoops.start(2);
     private final List<SimulatedNode> nodes = new CopyOnWriteArrayList<>();
     private final Semaphore connecting = new Semaphore(CONNECTING, true);

@@ -146,6 +146,7 @@ final class SimulatedNode implements AutoCloseable {
                                     .build());
                 } else if (message.get().hasAssignments()) {
                     pauses.reset();
+                    totals.updates().increment();
                     apply(session, message.get().getAssignments());
                 }
             }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NetworkIndex;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -49,6 +50,30 @@ class LargeClusterWorkTest {
         var drained = state.with(new Change.PutNode(node.with(Node.Availability.DRAIN, Instant.EPOCH)));
 
         assertThat(memo.workFor(drained, OBSERVED).dirtyServices()).containsExactly(LargeCluster.serviceId(3));
+    }
+
+    @Test
+    void aChangedVolumeWakesNoServiceWithoutMounts() {
+        var memo = new Memo();
+        Reconciler.tick(state, OBSERVED, () -> "id", memo);
+
+        var work = memo.workFor(state.with(new Change.PutVolume(LocalVolume.named("data"))), OBSERVED);
+
+        assertThat(work.dirtyServices()).isEmpty();
+        assertThat(work.sweeps()).isTrue();
+    }
+
+    @Test
+    void gatewaysAreCheckedOnlyAfterANodeWasRemoved() {
+        var memo = new Memo();
+        Reconciler.tick(state, OBSERVED, () -> "id", memo);
+        assertThat(memo.workFor(state, OBSERVED).checksGateways()).isFalse();
+
+        var removed = state.with(new Change.RemoveNode(LargeCluster.nodeId(6)));
+        var swept = removed.with(
+                Reconciler.tick(removed, OBSERVED, () -> "id", memo).changes());
+
+        assertThat(swept.networks()).noneMatch(network -> network.gateways().containsKey(LargeCluster.nodeId(6)));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.FieldFormats;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,6 +31,9 @@ final class DesiredStateConsistent implements Invariant {
     private Optional<Pictures> followed = Optional.empty();
     private final SortedMap<NodeId, NodePicture> reported = new TreeMap<>();
     private final SortedMap<NodeId, NodePicture> toldOlder = new TreeMap<>();
+    /** What each node's session last computed, and the state that it was computed from. */
+    private final SortedMap<NodeId, Map.Entry<Pictures, NodePicture>> sessions = new TreeMap<>();
+
     private int transactions;
 
     @Override
@@ -74,7 +78,7 @@ final class DesiredStateConsistent implements Invariant {
         Violation.unless(tasks.equals(new TaskTable(tasks.byService())), "the task counts differ from a recount");
         var again = Pictures.of(world.state);
         for (var node : world.state.nodes()) {
-            var is = followed.orElse(again).picture(node.id());
+            var is = nextOfSession(followed.orElse(again), node.id());
             var should = again.picture(node.id());
             Violation.unless(
                     is.equals(should),
@@ -82,8 +86,17 @@ final class DesiredStateConsistent implements Invariant {
                     node.id(),
                     is,
                     should);
-            send(node.id(), should);
+            send(node.id(), is);
         }
+    }
+
+    private NodePicture nextOfSession(Pictures nodeStates, NodeId node) {
+        var last = sessions.get(node);
+        var next = last == null
+                ? nodeStates.picture(node)
+                : nodeStates.pictureAfter(last.getKey(), last.getValue(), Comparisons.UNCACHED);
+        sessions.put(node, Map.entry(nodeStates, next));
+        return next;
     }
 
     /** An agent that supports only format 1 gets the same DNS names and the same backends for each published port. */

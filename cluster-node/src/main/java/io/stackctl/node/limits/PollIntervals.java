@@ -31,12 +31,12 @@ public final class PollIntervals {
     public static final Duration IDLE_SESSION_DELAY = Duration.ofMillis(10);
 
     /**
-     * How long a node's session pauses after sending an update; multiplied by the number of nodes in the cluster.
+     * How long a round of updates lasts for each node that it updates.
      * Limits all sessions together to 2,000 updates per second.
      */
     public static final Duration UPDATE_DELAY_PER_NODE = Duration.ofNanos(500_000);
 
-    /** Like {@link #UPDATE_DELAY_PER_NODE}, but after a revision that needed no update, which is cheaper. */
+    /** Like {@link #UPDATE_DELAY_PER_NODE}, but for a node that needs no update, which is cheaper. */
     public static final Duration CHECK_DELAY_PER_NODE = Duration.ofNanos(200_000);
 
     /** How often a session that is queued to compute an update reports the delay to the control loop. */

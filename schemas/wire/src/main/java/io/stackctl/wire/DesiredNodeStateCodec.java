@@ -8,6 +8,7 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.Subnet;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.Comparisons;
@@ -21,6 +22,7 @@ import io.stackctl.wire.proto.AssignedFileMessage;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.ContentKindMessage;
 import io.stackctl.wire.proto.NetworkAssignmentMessage;
+import io.stackctl.wire.proto.ServiceSpecMessage;
 import io.stackctl.wire.proto.TaskAddressMessage;
 import io.stackctl.wire.proto.TaskAssignmentMessage;
 import io.stackctl.wire.proto.TunnelMessage;
@@ -36,14 +38,21 @@ import java.util.TreeSet;
  */
 public final class DesiredNodeStateCodec {
     private static final String KEY_SEPARATOR = "/";
+    private static final SharedEncoder<ServiceId, ServiceSpec, ServiceSpecMessage> SPEC =
+            new SharedEncoder<>((_, spec) -> SpecCodec.toMessage(spec));
 
     private DesiredNodeStateCodec() {}
 
     /** Encodes a complete desired node state. The receiver discards everything that is not in it. */
     public static Assignments.Builder toMessage(NodePicture nodeState) {
+        return toMessage(nodeState, Comparisons.UNCACHED);
+    }
+
+    /** {@code comparisons} is shared by all callers that send the same networks and ports to other nodes. */
+    public static Assignments.Builder toMessage(NodePicture nodeState, Comparisons comparisons) {
         var empty = new NodePicture(
                 Revision.ZERO, nodeState.node(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), List.of());
-        return toMessage(PictureDelta.between(empty, nodeState))
+        return toMessage(PictureDelta.between(empty, nodeState, comparisons), Optional.empty(), comparisons)
                 .setComplete(true)
                 .setRevision(nodeState.revision().value());
     }
@@ -60,18 +69,18 @@ public final class DesiredNodeStateCodec {
     public static Assignments.Builder toMessage(
             PictureDelta delta, Optional<Transit> knownTransit, Comparisons comparisons) {
         var message = Assignments.newBuilder();
-        delta.tasks().values().forEach(task -> message.addTasks(task(task)));
+        delta.tasks().values().forEach(task -> message.addTasks(task(task, comparisons)));
         delta.removedTasks().forEach(key -> message.addRemovedTasks(text(key)));
         delta.networks().values().forEach(network -> message.addNetworks(network(network)));
         delta.removedNetworks().forEach(id -> message.addRemovedNetworks(id.value()));
-        ZoneCodec.add(message, delta);
+        ZoneCodec.add(message, delta, comparisons);
         delta.removedZones().forEach(id -> message.addRemovedZones(id.value()));
-        FrontendCodec.add(message, delta);
-        EndpointCodec.add(message, delta);
+        FrontendCodec.add(message, delta, comparisons);
+        EndpointCodec.add(message, delta, comparisons);
         delta.transit()
                 .map(transit -> TransitCodec.toMessage(transit, knownTransit, comparisons))
                 .ifPresent(message::setTransit);
-        VirtualIpCodec.add(message, delta.services());
+        VirtualIpCodec.add(message, delta.services(), comparisons);
         return message;
     }
 
@@ -139,14 +148,14 @@ public final class DesiredNodeStateCodec {
         return new TaskKey(new ServiceId(text.substring(0, separator)), new TaskId(text.substring(separator + 1)));
     }
 
-    private static TaskAssignmentMessage task(TaskAssignment task) {
+    private static TaskAssignmentMessage task(TaskAssignment task, Comparisons cache) {
         var message = TaskAssignmentMessage.newBuilder()
                 .setServiceId(task.key().service().value())
                 .setTaskId(task.key().task().value())
                 .setVersion(task.version().value())
                 .setSlot(TaskCodec.slot(task.slot()))
                 .setDesired(TaskCodec.DESIRED.toMessage(task.desired()))
-                .setSpec(SpecCodec.toMessage(task.spec()));
+                .setSpec(SPEC.encode(task.key().service(), task.spec(), cache));
         task.addresses()
                 .forEach(address -> message.addAddresses(TaskAddressMessage.newBuilder()
                         .setNetwork(address.network().value())

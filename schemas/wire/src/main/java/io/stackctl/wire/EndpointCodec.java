@@ -2,9 +2,11 @@ package io.stackctl.wire;
 
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.view.Comparisons;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.EndpointsMessage;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -15,21 +17,30 @@ import java.util.TreeSet;
  * few nodes.
  */
 final class EndpointCodec {
+    private static final SharedEncoder<NetworkId, SortedMap<Ipv4Address, String>, List<EndpointsMessage>> ADDED =
+            new SharedEncoder<>(EndpointCodec::added);
+    private static final SharedEncoder<NetworkId, SortedSet<Ipv4Address>, EndpointsMessage> REMOVED =
+            new SharedEncoder<>(EndpointCodec::removed);
+
     private EndpointCodec() {}
 
-    static void add(Assignments.Builder message, PictureDelta delta) {
-        delta.endpoints().forEach((network, addresses) -> {
-            var byNode = new TreeMap<String, EndpointsMessage.Builder>();
-            addresses.forEach((address, node) -> byNode.computeIfAbsent(
-                            node, _ -> builder(network).setNode(node))
-                    .addAddresses(address.bits()));
-            byNode.values().forEach(message::addEndpoints);
-        });
-        delta.removedEndpoints().forEach((network, addresses) -> {
-            var removed = builder(network);
-            addresses.forEach(address -> removed.addRemoved(address.bits()));
-            message.addEndpoints(removed);
-        });
+    static void add(Assignments.Builder message, PictureDelta delta, Comparisons cache) {
+        delta.endpoints()
+                .forEach((network, addresses) -> message.addAllEndpoints(ADDED.encode(network, addresses, cache)));
+        delta.removedEndpoints()
+                .forEach((network, addresses) -> message.addEndpoints(REMOVED.encode(network, addresses, cache)));
+    }
+
+    private static List<EndpointsMessage> added(NetworkId network, SortedMap<Ipv4Address, String> addresses) {
+        var byNode = new TreeMap<String, EndpointsMessage.Builder>();
+        addresses.forEach((address, node) -> byNode.computeIfAbsent(
+                        node, _ -> builder(network).setNode(node))
+                .addAddresses(address.bits()));
+        return byNode.values().stream().map(EndpointsMessage.Builder::build).toList();
+    }
+
+    private static EndpointsMessage removed(NetworkId network, SortedSet<Ipv4Address> addresses) {
+        return builder(network).addAllRemoved(Scalars.bits(addresses)).build();
     }
 
     private static EndpointsMessage.Builder builder(NetworkId network) {

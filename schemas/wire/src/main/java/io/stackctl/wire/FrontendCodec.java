@@ -5,6 +5,7 @@ import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.view.Comparisons;
 import io.stackctl.view.Frontend;
 import io.stackctl.view.FrontendDelta;
 import io.stackctl.view.PictureDelta;
@@ -22,20 +23,29 @@ import java.util.TreeSet;
 
 /** Converts published ports and their backend tasks, in full or as a delta, to and from messages. */
 final class FrontendCodec {
+    private static final SharedEncoder<ServiceId, Frontend, FrontendMessage> FRONTEND =
+            new SharedEncoder<>((_, frontend) -> frontend(frontend));
+    private static final SharedEncoder<FrontendDelta.Key, FrontendDelta.Tasks, FrontendChangeMessage> CHANGE =
+            new SharedEncoder<>(FrontendCodec::change);
+
     private FrontendCodec() {}
 
-    static void add(Assignments.Builder message, PictureDelta delta) {
+    static void add(Assignments.Builder message, PictureDelta delta, Comparisons cache) {
         message.setFrontendsChanged(delta.frontends().isPresent());
-        delta.frontends().orElse(delta.ports().put()).forEach(frontend -> message.addFrontends(frontend(frontend)));
+        delta.frontends()
+                .orElse(delta.ports().put())
+                .forEach(frontend -> message.addFrontends(FRONTEND.encode(frontend.service(), frontend, cache)));
         delta.ports().removed().forEach(key -> message.addFrontendChanges(key(key).setRemoved(true)));
-        delta.ports().changed().forEach((key, tasks) -> {
-            var change = key(key);
-            tasks.serving().put().forEach(backend -> change.addServing(backend(backend)));
-            tasks.serving().gone().forEach(task -> change.addServed(task.task().value()));
-            tasks.leaving().put().forEach(backend -> change.addLeaving(backend(backend)));
-            tasks.leaving().gone().forEach(task -> change.addLeft(task.task().value()));
-            message.addFrontendChanges(change);
-        });
+        delta.ports().changed().forEach((key, tasks) -> message.addFrontendChanges(CHANGE.encode(key, tasks, cache)));
+    }
+
+    private static FrontendChangeMessage change(FrontendDelta.Key key, FrontendDelta.Tasks tasks) {
+        var change = key(key);
+        tasks.serving().put().forEach(backend -> change.addServing(backend(backend)));
+        tasks.serving().gone().forEach(task -> change.addServed(task.task().value()));
+        tasks.leaving().put().forEach(backend -> change.addLeaving(backend(backend)));
+        tasks.leaving().gone().forEach(task -> change.addLeft(task.task().value()));
+        return change.build();
     }
 
     /** Returns all frontends if the message contains the full list. */

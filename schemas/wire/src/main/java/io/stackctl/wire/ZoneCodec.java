@@ -5,6 +5,7 @@ import io.stackctl.cluster.Table;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.AddressChange;
+import io.stackctl.view.Comparisons;
 import io.stackctl.view.DnsHost;
 import io.stackctl.view.DnsZone;
 import io.stackctl.view.PictureDelta;
@@ -21,11 +22,15 @@ import java.util.TreeSet;
 
 /** Converts the DNS zones of networks, in full or as a delta, to and from messages. */
 final class ZoneCodec {
+    private static final SharedEncoder<NetworkId, DnsZone, ZoneMessage> ZONE = new SharedEncoder<>(ZoneCodec::zone);
+    private static final SharedEncoder<NetworkId, ZoneDelta, ZoneChangeMessage> CHANGE =
+            new SharedEncoder<>(ZoneCodec::change);
+
     private ZoneCodec() {}
 
-    static void add(Assignments.Builder message, PictureDelta delta) {
-        delta.zones().forEach((id, zone) -> message.addZones(zone(id, zone)));
-        delta.names().forEach((id, change) -> message.addZoneChanges(change(id, change)));
+    static void add(Assignments.Builder message, PictureDelta delta, Comparisons cache) {
+        delta.zones().forEach((id, zone) -> message.addZones(ZONE.encode(id, zone, cache)));
+        delta.names().forEach((id, change) -> message.addZoneChanges(CHANGE.encode(id, change, cache)));
     }
 
     static SortedMap<NetworkId, DnsZone> readFull(Assignments message) throws DecodeException {

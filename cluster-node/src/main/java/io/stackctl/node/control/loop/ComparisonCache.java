@@ -6,15 +6,14 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Caches recent comparisons by object identity, so that nodes at about the same revision share the cost of computing a
- * change.
- */
+/** Caches comparisons and their messages by object identity, so that the sessions of one round share that work. */
 final class ComparisonCache implements Comparisons {
-    /** Enough for a few revisions of the networks of a large deploy. Each cache entry keeps old lists in memory. */
-    private static final int MAX_ENTRIES = 256;
+    private final int maxEntries;
+    private final Map<Key, Object> entries = new LinkedHashMap<>(16, 0.75f, true);
 
-    private final Map<Key, Object> entries = new LinkedHashMap<>(MAX_ENTRIES, 0.75f, true);
+    ComparisonCache(int maxEntries) {
+        this.maxEntries = maxEntries;
+    }
 
     private record Key(Object before, Object after, Object difference) {
         @Override
@@ -23,7 +22,7 @@ final class ComparisonCache implements Comparisons {
             return other instanceof Key that
                     && before == that.before
                     && after == that.after
-                    && difference == that.difference;
+                    && difference.equals(that.difference);
         }
 
         @Override
@@ -46,13 +45,19 @@ final class ComparisonCache implements Comparisons {
         return result;
     }
 
+    /** Each entry keeps old values in memory. */
+    synchronized void clear() {
+        // Unlike Map.clear, this does not visit the empty buckets that the largest round left behind.
+        entries.keySet().removeIf(_ -> true);
+    }
+
     private synchronized @Nullable Object find(Key key) {
         return entries.get(key);
     }
 
     private synchronized void put(Key key, Object result) {
         entries.put(key, result);
-        if (entries.size() > MAX_ENTRIES) {
+        if (entries.size() > maxEntries) {
             entries.remove(entries.keySet().iterator().next());
         }
     }

@@ -344,9 +344,13 @@ public final class ControlLoop implements AutoCloseable {
                 wakeAt.isEmpty() ? queue.take() : queue.poll(waitNanos(leadership, wakeAt.get()), TimeUnit.NANOSECONDS);
         // Messages after the end of a term, in particular the start of the next term, must not join this batch.
         var message = first;
-        long collectUntil = System.nanoTime()
-                + LoopLimits.BATCH_DELAY_PER_NODE.toNanos()
-                        * store.state().nodes().size();
+        long maxGap = LoopLimits.BATCH_DELAY_PER_NODE.toNanos()
+                * store.state().nodes().size();
+        long untilTick = wakeAt.map(due -> waitNanos(leadership, due)).orElse(Long.MAX_VALUE);
+        // The replies to one round of updates arrive in a burst. Splitting it would split each later step of their
+        // tasks.
+        long collectUntil =
+                System.nanoTime() + Math.clamp(untilTick, maxGap, maxGap * LoopLimits.MAX_BATCH_DELAY_MULTIPLE);
         int counted = 0;
         while (message != null) {
             batch.add(message);
@@ -360,7 +364,7 @@ public final class ControlLoop implements AutoCloseable {
                 collectUntil = System.nanoTime();
             }
             // A batch with a request never waits, so an interrupt leaves no request unanswered.
-            long remaining = collectUntil - System.nanoTime();
+            long remaining = Math.min(maxGap, collectUntil - System.nanoTime());
             message = remaining > 0 ? queue.poll(remaining, TimeUnit.NANOSECONDS) : queue.poll();
         }
         return batch;

@@ -22,6 +22,12 @@ public final class LoopLimits {
      */
     public static final Duration BATCH_DELAY_PER_NODE = Duration.ofNanos(50_000);
 
+    /** While messages from nodes keep arriving, the wait is extended up to this multiple, unless a tick is due. */
+    static final int MAX_BATCH_DELAY_MULTIPLE = 10;
+
+    /** Maximum comparisons and messages that the sessions of one round share: several for each network that it changes. */
+    static final int MAX_SHARED_RESULTS = 16_384;
+
     /** How long a request waits for space in the queue before it is rejected. */
     public static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
 

@@ -12,9 +12,7 @@ import io.stackctl.node.control.containment.ContainedNodeStates;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.metrics.Activity;
 import io.stackctl.node.store.Store;
-import io.stackctl.view.Comparisons;
 import io.stackctl.view.LastChanges;
-import io.stackctl.view.NodePicture;
 import io.stackctl.view.PartialPictures;
 import io.stackctl.view.Pictures;
 import java.time.Duration;
@@ -40,7 +38,7 @@ public final class Publisher implements Store.Listener {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition revisionChanged = lock.newCondition();
     private volatile Pictures nodeStates = Pictures.of(ClusterState.EMPTY);
-    private final Comparisons comparisons = new ComparisonCache();
+    private final UpdateRounds rounds = new UpdateRounds(this, System::nanoTime);
 
     /** Written before {@link #nodeStates}, so that it is never older than the node states that a reader has seen. */
     private volatile LastChanges lastChanges = LastChanges.everything(Revision.ZERO);
@@ -80,14 +78,15 @@ public final class Publisher implements Store.Listener {
         return nodeStates;
     }
 
-    /** The shared cache for computing the changes between two desired node states. */
-    public Comparisons comparisons() {
-        return comparisons;
+    public UpdateRounds rounds() {
+        return rounds;
     }
 
-    /** Whether the node's desired state may have changed since {@code known}. Check this after reading {@link #nodeStates}. */
-    public boolean changedSince(NodePicture known) {
-        return lastChanges.concern(known);
+    /** The latest state, for a new round or for a session that must not wait for one. */
+    public UpdateRounds.Round latest() {
+        boolean hadNodeStates = hasNodeStates;
+        var latest = nodeStates;
+        return new UpdateRounds.Round(latest, lastChanges, hadNodeStates && hasNodeStates);
     }
 
     public TermStartState termStart() {
@@ -216,6 +215,7 @@ public final class Publisher implements Store.Listener {
     public void leaderStop() {
         leading = false;
         termStart.termEnded();
+        rounds.reset();
         quarantines().stopLeading();
         post(new Message.LeaderStopped());
     }

@@ -7,6 +7,7 @@ import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.TasksBySpec;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,12 +27,15 @@ record NewPort(ServiceSpec service, PortSpec port) {
         var unpublished = requested.isEmpty()
                 ? requested
                 : without(requested, state.services().values().flatMap(service -> service.ports().stream()));
-        return unpublished.isEmpty() ? unpublished : without(unpublished, taskPorts(state));
+        return unpublished.isEmpty() ? unpublished : without(unpublished, taskPorts(state, unpublished));
     }
 
-    private static Stream<PortSpec> taskPorts(ClusterState state) {
-        return state.tasks()
-                .values()
+    private static Stream<PortSpec> taskPorts(ClusterState state, List<NewPort> requested) {
+        var numbers =
+                requested.stream().map(candidate -> candidate.port.published()).collect(Collectors.toSet());
+        return TasksBySpec.matching(
+                        state,
+                        spec -> spec.ports().stream().map(PortSpec::published).anyMatch(numbers::contains))
                 .filter(Task::alive)
                 .map(Task::spec)
                 .distinct()

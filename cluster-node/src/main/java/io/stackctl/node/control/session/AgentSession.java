@@ -10,6 +10,7 @@ import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Message;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.loop.UpdateRounds;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.PollIntervals;
@@ -30,12 +31,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /*
- * The session sends the full desired node state first, then only changes. It reads the latest state whenever the state
- * changes, so a slow node skips revisions and never falls permanently behind. A node acknowledges the revision that its
+ * The session sends the full desired node state first, then only changes. It reads the state of the current
+ * round, so a slow node skips revisions and never falls permanently behind. A node acknowledges the revision that its
  * DNS and load balancers have applied. Most revisions change nothing for most nodes and are not sent; if the node has
  * applied everything sent so far, the session acknowledges them on its behalf. During a burst of such revisions the
  * session checks only some of them, or every write would wake every node's session.
@@ -66,15 +68,16 @@ public final class AgentSession {
     private final OptionalLong term;
     private Revision lastCheckedRevision = Revision.ZERO;
     /** The last desired state that was computed, if no part of it was omitted from the update. */
-    private Optional<NodePicture> lastSentState = Optional.empty();
+    private Optional<SentState> lastSentState = Optional.empty();
+
+    /** {@code source} is the latest state that is known to give the node {@code nodeState}. */
+    private record SentState(NodePicture nodeState, Pictures source) {}
 
     /**
      * Identifies the desired node state that the agent already had when it connected. Cleared when the first update is
      * computed.
      */
     private Optional<ResumePoint> resumePoint = Optional.empty();
-
-    private final SessionPause pause = new SessionPause();
 
     private long lastHeartbeatAt = System.nanoTime();
 
@@ -132,7 +135,7 @@ public final class AgentSession {
         this.assignments = new AssignmentFeed(
                 connectedNode.acceptsChunks(),
                 connectedNode.maxLogFormat(),
-                publisher.comparisons(),
+                publisher.rounds().comparisons(),
                 publisher.quarantines());
         this.number = number;
         this.publisher = publisher;
@@ -313,25 +316,35 @@ public final class AgentSession {
 
     private void sendNodeStates() throws InterruptedException {
         while (isOpen()) {
-            if (!assignments.hasChunks()) {
-                pause.awaitEnd();
+            var round = awaitRound(assignments.hasChunks() ? Duration.ZERO : untilNextCheck());
+            boolean newRevision = round.revision().compareTo(lastCheckedRevision) > 0;
+            var heldBack = Duration.ZERO;
+            if (newRevision && !lastCheckedRevision.equals(Revision.ZERO) && publisher.shouldDelay(node)) {
+                heldBack = PollIntervals.TASK_NODE_HEAD_START;
+                round = newest(round, publisher.rounds().awaitAfter(round.revision(), heldBack));
             }
-            var nodeStates = publisher.awaitAfter(
-                    lastCheckedRevision, assignments.hasChunks() ? Duration.ZERO : untilNextCheck());
-            boolean newRevision = !lastCheckedRevision.equals(Revision.ZERO)
-                    && !nodeStates.state().revision().equals(lastCheckedRevision);
-            if (newRevision && publisher.shouldDelay(node)) {
-                nodeStates = publisher.awaitAfter(nodeStates.state().revision(), PollIntervals.TASK_NODE_HEAD_START);
-            }
-            if (!sendMembership(nodeStates) || !sendChunk(nodeStates.state())) {
+            if (!sendMembership(publisher.nodeStates()) || !sendChunk(publisher.state())) {
                 return;
             }
             // Send heartbeats even when the state changes constantly but nothing concerns this node.
             sendHeartbeatIfDue();
-            if (!nodeStates.state().revision().equals(lastCheckedRevision) && !sendRevision(nodeStates)) {
+            if (newRevision && !sendRevision(round, heldBack)) {
                 return;
             }
         }
+    }
+
+    /** A session starts with the latest state, because its agent may already know a newer one than the current round's. */
+    private UpdateRounds.Round awaitRound(Duration timeout) throws InterruptedException {
+        if (!lastCheckedRevision.equals(Revision.ZERO)) {
+            return publisher.rounds().awaitAfter(lastCheckedRevision, timeout);
+        }
+        var _ = publisher.awaitAfter(Revision.ZERO, timeout);
+        return publisher.latest();
+    }
+
+    private static UpdateRounds.Round newest(UpdateRounds.Round known, UpdateRounds.Round other) {
+        return other.revision().compareTo(known.revision()) > 0 ? other : known;
     }
 
     private Duration untilHeartbeat() {
@@ -353,17 +366,6 @@ public final class AgentSession {
             outbox.send(ManagerMessage.newBuilder().setHeartbeat(heartbeat).build(), Duration.ZERO);
             lastHeartbeatAt = System.nanoTime();
         }
-    }
-
-    /**
-     * Starts a pause so that the next update covers several revisions. It is longer in a large cluster. The pause is
-     * short enough to keep sending heartbeats.
-     */
-    private void startPause(ClusterState state, Duration perNode, Duration minimum) {
-        pause.start(
-                perNode.multipliedBy(state.nodes().size()),
-                minimum,
-                heartbeatInterval.current().dividedBy(2));
     }
 
     /** Returns false if the session has ended, which includes the removal of the node. */
@@ -392,45 +394,51 @@ public final class AgentSession {
     }
 
     /** Returns false if the session has ended. */
-    private boolean sendRevision(Pictures observedStates) throws InterruptedException {
-        if (!publisher.hasNodeStates() || leasedTasksMayBeReplaced(observedStates)) {
-            lastCheckedRevision = observedStates.state().revision();
+    private boolean sendRevision(UpdateRounds.Round observed, Duration heldBack) throws InterruptedException {
+        if (!maySend(observed)) {
+            lastCheckedRevision = observed.revision();
             return true;
         }
-        if (lastSentState.isPresent() && !publisher.changedSince(lastSentState.get())) {
-            skipRevision(observedStates.state());
+        if (lastSentState.isPresent()
+                && !observed.changes().concern(lastSentState.get().nodeState())) {
+            lastSentState = Optional.of(new SentState(lastSentState.get().nodeState(), observed.nodeStates()));
+            skipRevision(observed.revision());
             return true;
         }
-        Pictures latest;
         Optional<Assignments> update;
         try (var ticket = permits.request()) {
             if (!awaitPermit(ticket)) {
                 return false;
             }
-            // Read the state again, so that this update also covers the revisions committed while waiting for the
-            // permit.
-            latest = publisher.nodeStates();
-            lastCheckedRevision = latest.state().revision();
-            if (!publisher.hasNodeStates()) {
+            // Another round may have started while waiting for the permit.
+            var round = newest(observed, awaitRound(Duration.ZERO));
+            lastCheckedRevision = round.revision();
+            if (!maySend(round)) {
                 return true;
             }
-            update = nextAssignments(latest);
+            update = nextAssignments(round.nodeStates());
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError thrown) {
             // The bug cannot be attributed to a stack or service, so nothing is quarantined. The node keeps its current
             // state and is reported as out of sync; the next revision retries.
             record(Bug.of(thrown));
             return true;
         }
-        if (!lastCheckedRevision.equals(observedStates.state().revision()) && !sendMembership(latest)) {
+        if (!lastCheckedRevision.equals(observed.revision()) && !sendMembership(publisher.nodeStates())) {
             return false;
         }
         if (update.isEmpty()) {
-            skipRevision(latest.state());
+            skipRevision(lastCheckedRevision);
             return true;
         }
         acknowledgements.recordSent(lastCheckedRevision);
-        startPause(latest.state(), PollIntervals.UPDATE_DELAY_PER_NODE, Duration.ZERO);
+        publisher.rounds().recordUpdate(lastCheckedRevision, heldBack);
         return send(ManagerMessage.newBuilder().setAssignments(update.get()).build());
+    }
+
+    private boolean maySend(UpdateRounds.Round round) {
+        return round.sendable()
+                && !leasedTasksMayBeReplaced(round.nodeStates())
+                && !leasedTasksMayBeReplaced(publisher.nodeStates());
     }
 
     /**
@@ -470,23 +478,28 @@ public final class AgentSession {
     }
 
     /** Passes over a revision that changes nothing for the node. */
-    private void skipRevision(ClusterState state) throws InterruptedException {
-        lastCheckedRevision = state.revision();
+    private void skipRevision(Revision revision) throws InterruptedException {
+        lastCheckedRevision = revision;
         if (acknowledgements.recordSkipped(lastCheckedRevision).isPresent()
                 && acknowledgements.offer(lastCheckedRevision)) {
             postToLoop(new Message.RevisionApplied(node, acknowledgements::read));
         }
-        startPause(state, PollIntervals.CHECK_DELAY_PER_NODE, PollIntervals.IDLE_SESSION_DELAY);
+        if (!assignments.hasChunks()) {
+            TimeUnit.NANOSECONDS.sleep(PollIntervals.IDLE_SESSION_DELAY.toNanos());
+        }
     }
 
     private Optional<Assignments> nextAssignments(Pictures nodeStates) {
+        var previous = lastSentState;
         lastSentState = Optional.empty();
         var offered = resumePoint;
         resumePoint = Optional.empty();
         offered.ifPresent(point -> assignments.resumeFrom(publisher.termStart().find(node, point)));
-        var nodeState = nodeStates.picture(node);
+        var nodeState = previous.map(sent -> nodeStates.pictureAfter(
+                        sent.source(), sent.nodeState(), publisher.rounds().comparisons()))
+                .orElseGet(() -> nodeStates.picture(node));
         var update = assignments.next(nodeState, nodeStates.state());
-        lastSentState = Optional.of(nodeState).filter(_ -> assignments.isComplete());
+        lastSentState = Optional.of(new SentState(nodeState, nodeStates)).filter(_ -> assignments.isComplete());
         return update;
     }
 }

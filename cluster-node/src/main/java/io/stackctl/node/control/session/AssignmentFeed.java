@@ -131,14 +131,19 @@ final class AssignmentFeed {
             return Optional.empty();
         }
         var message = delta.map(changes -> DesiredNodeStateCodec.toMessage(changes, knownTransit(), comparisons))
-                .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState));
+                .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState, comparisons));
         if (!credentialsUnchanged) {
             AssignedLogins.add(message, logins, state);
         }
-        var referenced = contentsOf(Optional.of(nodeState));
-        var unsent = unsentContents(referenced);
-        unsent.removeAll(undecryptable);
-        contents.add(message, unsent, referenced, state);
+        boolean tasksUnchanged = delta.isPresent()
+                && delta.get().tasks().isEmpty()
+                && delta.get().removedTasks().isEmpty();
+        if (!tasksUnchanged || !undecryptableContents.isEmpty()) {
+            var referenced = contentsOf(Optional.of(nodeState));
+            var unsent = unsentContents(referenced);
+            unsent.removeAll(undecryptable);
+            contents.add(message, unsent, referenced, state);
+        }
         message.setPrecedence(state.precedence())
                 .setSequence(sequence + 1)
                 .setResumed(resumed)
@@ -168,7 +173,7 @@ final class AssignmentFeed {
 
     private PictureDelta delta(NodePicture before, NodePicture after) {
         return maxLogFormat < FINE_GRAINED_DELTA_FORMAT
-                ? PictureDelta.between(before, after)
+                ? PictureDelta.between(before, after, comparisons)
                 : PictureDelta.inDetail(before, after, comparisons);
     }
 

@@ -31,7 +31,7 @@ final class MembershipFeed {
     Optional<MembershipUpdate> next(Node node, ClusterState state, List<String> managers, Duration heartbeat) {
         // A demoted manager stays a manager until it is removed from the voters, because the removal may need its vote
         // for a quorum.
-        var incarnation = voterIncarnation.apply(node.id());
+        var incarnation = isKnownNonVoter(node) ? Optional.<Integer>empty() : voterIncarnation.apply(node.id());
         var update = MembershipUpdate.newBuilder()
                 .setRole(NodeCodec.toMessage(incarnation.isPresent() ? Node.Role.MANAGER : node.role()))
                 .setIncarnation(incarnation.orElse(node.incarnation()))
@@ -48,5 +48,13 @@ final class MembershipFeed {
         }
         sent = membership;
         return membership;
+    }
+
+    /** Spares most sessions the lock of the Raft node: a worker in its first incarnation has never been promoted. */
+    private boolean isKnownNonVoter(Node node) {
+        return node.role() == Node.Role.WORKER
+                && node.incarnation() == 1
+                && sent.isPresent()
+                && sent.get().getRole() == NodeCodec.toMessage(Node.Role.WORKER);
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class ComparisonCacheTest {
-    private final ComparisonCache comparisons = new ComparisonCache();
+    private final ComparisonCache comparisons = new ComparisonCache(256);
     private final List<String> compared = new ArrayList<>();
     private final Longer longer = new Longer();
 

@@ -1,0 +1,141 @@
+package io.stackctl.view;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.NetworkIndex;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Table;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.Ipv4Address;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/** Assembles the desired state of one node from the views that all nodes share. */
+final class NodeStateBuilder {
+    private static final BiFunction<Pictures, Pictures, ChangedNetworks> CHANGED_NETWORKS = ChangedNetworks::between;
+
+    private final Pictures views;
+    private final NodeId node;
+    private final Table<TaskKey, TaskAssignment> tasks;
+    private final boolean supportsVirtualIps;
+    private Table<NetworkId, NetworkAssignment> networks = Table.empty();
+    private Table<NetworkId, DnsZone> zones = Table.empty();
+    private Table<NetworkId, Table<Ipv4Address, String>> endpoints = Table.empty();
+    private Table<NetworkId, Table<Ipv4Address, List<Ipv4Address>>> virtualIps = Table.empty();
+
+    /** {@code anyAttachable}: whether one of the networks has or had address ranges, which nodes get without a task. */
+    private record ChangedNetworks(Set<NetworkId> ids, boolean anyAttachable) {
+        static ChangedNetworks between(Pictures before, Pictures after) {
+            var ids = new LinkedHashSet<NetworkId>();
+            before.state().networks().forEachChange(after.state().networks(), (id, _) -> ids.add(id), ids::add);
+            boolean anyAttachable = ids.stream().anyMatch(id -> hasRanges(before, id) || hasRanges(after, id));
+            LastChanges.collectNetworks(before.common(), after.common(), ids);
+            return new ChangedNetworks(ids, anyAttachable);
+        }
+
+        private static boolean hasRanges(Pictures views, NetworkId id) {
+            return views.state()
+                    .networks()
+                    .get(id)
+                    .filter(network -> !network.ranges().isEmpty())
+                    .isPresent();
+        }
+    }
+
+    NodeStateBuilder(Pictures views, NodeId node) {
+        this.views = views;
+        this.node = node;
+        this.tasks = views.byNode().get(node).orElse(Table.empty());
+        this.supportsVirtualIps = views.state()
+                .nodes()
+                .get(node)
+                .filter(found -> found.description().serviceAddresses())
+                .isPresent();
+    }
+
+    NodePicture fromScratch() {
+        networkIds().forEach(this::put);
+        return build();
+    }
+
+    /** Computes only the networks that differ from {@code before}, in which the node had the state {@code known}. */
+    NodePicture from(Pictures before, NodePicture known, Comparisons comparisons) {
+        boolean sameNodeAndSettings =
+                before.state().nodes().get(node).equals(views.state().nodes().get(node))
+                        && before.state()
+                                .settings()
+                                .equalsExceptLastSubnet(views.state().settings());
+        if (!sameNodeAndSettings) {
+            return fromScratch();
+        }
+        networks = TableMap.tableOf(known.networks());
+        zones = TableMap.tableOf(known.zones());
+        endpoints = TableMap.tableOf(known.endpoints());
+        virtualIps = TableMap.tableOf(known.services());
+        var changed = comparisons.between(before, views, CHANGED_NETWORKS);
+        known.zones().forEach((id, _) -> {
+            if (changed.ids().contains(id)) {
+                put(id);
+            }
+        });
+        if (changed.anyAttachable() || !tasks.equals(TableMap.tableOf(known.tasks()))) {
+            joinAndLeaveNetworks();
+        }
+        return build();
+    }
+
+    private void joinAndLeaveNetworks() {
+        var missing = networkIds();
+        zones.forEach((id, _) -> {
+            if (!missing.remove(id)) {
+                remove(id);
+            }
+        });
+        missing.forEach(this::put);
+    }
+
+    private Set<NetworkId> networkIds() {
+        var ids = new LinkedHashSet<NetworkId>();
+        for (var task : tasks) {
+            for (var address : task.addresses()) {
+                ids.add(address.network());
+            }
+        }
+        NetworkIndex.withRanges(views.state())
+                .filter(network -> network.ranges().containsKey(node))
+                .forEach(network -> ids.add(network.id()));
+        return ids;
+    }
+
+    private void put(NetworkId id) {
+        var common = views.common();
+        var network = Assignments.of(views.state(), id, node);
+        boolean spansNodes = network.flatMap(NetworkAssignment::tunnel).isPresent();
+        var zone = common.zones().of(id);
+        networks = network.isPresent() ? networks.with(id, network.get()) : networks.without(id);
+        endpoints = spansNodes ? endpoints.with(id, common.endpoints().of(id)) : endpoints.without(id);
+        virtualIps = spansNodes ? virtualIps.with(id, common.services().of(id)) : virtualIps.without(id);
+        zones = zones.with(id, supportsVirtualIps && spansNodes ? zone.toServices() : zone.toTasks());
+    }
+
+    private void remove(NetworkId id) {
+        networks = networks.without(id);
+        endpoints = endpoints.without(id);
+        virtualIps = virtualIps.without(id);
+        zones = zones.without(id);
+    }
+
+    private NodePicture build() {
+        return new NodePicture(
+                views.state().revision(),
+                node,
+                new TableMap<>(tasks),
+                new TableMap<>(networks),
+                new TableMap<>(zones),
+                views.common().frontends(),
+                new TableMap<>(endpoints),
+                views.transit(node),
+                new TableMap<>(virtualIps));
+    }
+}
