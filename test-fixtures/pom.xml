@@ -148,7 +148,7 @@
     </profile>
     <profile>
       <id>like-29</id>
-      <properties><it.groups>smoke | e2e</it.groups><it.plain.skip>true</it.plain.skip><it.engines.skip>false</it.engines.skip></properties>
+      <properties><it.groups>smoke | e2e | like-29</it.groups><it.plain.skip>true</it.plain.skip><it.engines.skip>false</it.engines.skip></properties>
     </profile>
     <profile>
       <id>clients</id>

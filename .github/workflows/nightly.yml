@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: [browser, clients, cluster, engines, soak]
+        step: [browser, clients, cluster, engines, like-29, soak]
     uses: ./.github/workflows/verify.yml
     with:
       name: ${{ matrix.step }}

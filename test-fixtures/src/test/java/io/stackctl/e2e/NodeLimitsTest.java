@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node with a real engine keeps working despite stalled pulls, rate limits and containers that cannot be killed. */
 @Tag("cluster")
+@Tag("like-29")
 class NodeLimitsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path FREEZER = Path.of("/sys/fs/cgroup/freezer");
