@@ -41,6 +41,7 @@ fi
 if [ "$1" = 0 ]; then
   systemctl disable --quiet stackd.service || true
   [ ! -d /run/systemd/system ] || systemctl stop stackd.service || true
+  [ ! -d /run/systemd/system ] || systemctl stop 'stackd-standby-*' || true
 fi
 
 %posttrans

@@ -2,6 +2,7 @@ package io.stackctl.node;
 
 import io.stackctl.node.agent.LocalState;
 import io.stackctl.node.dataplane.StandbyDns;
+import io.stackctl.node.dataplane.StandbyPorts;
 import io.stackctl.node.dataplane.dns.DnsServer;
 import io.stackctl.node.dataplane.dns.DnsSettings;
 import io.stackctl.node.docker.Owner;
@@ -20,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** {@code stackd --keep-dns COMMAND}: serves container DNS from the node's saved state while a command restarts the daemon. */
+/** {@code stackd --keep-dns COMMAND}: keeps container DNS and published ports available from the node's saved state while a command restarts the daemon. */
 final class KeepDns {
     static final String OPTION = "--keep-dns";
 
@@ -33,6 +34,9 @@ final class KeepDns {
      */
     private static final Duration DAEMON_TIMEOUT = Duration.ofSeconds(60);
 
+    /** Time for the daemon to finish the queries and requests that it received before this process took over. */
+    private static final Duration HANDOVER_DELAY = Duration.ofMillis(500);
+
     private final ProcessBuilder command;
     private Optional<Process> process = Optional.empty();
 
@@ -42,12 +46,22 @@ final class KeepDns {
 
     /** Returns the command's exit code. The command also runs if DNS cannot be served. */
     int run(NodeConfig config) throws IOException, InterruptedException {
+        detachFromInstalledFiles();
         try {
             serve(config);
         } catch (IOException | StoreException | RuntimeFailure failure) {
             System.err.println("stackd: not serving container DNS: " + failure.getMessage());
         }
         return ensureStarted().waitFor();
+    }
+
+    /**
+     * A package upgrade replaces this program's files while it runs. So start processes without the JDK's helper
+     * program, and open every jar now, which a search for a missing resource does.
+     */
+    private static void detachFromInstalledFiles() {
+        System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
+        var _ = ClassLoader.getSystemResource("no-such-resource");
     }
 
     private void serve(NodeConfig config) throws IOException, StoreException, RuntimeFailure, InterruptedException {
@@ -59,17 +73,23 @@ final class KeepDns {
                         new DockerRuntime(URI.create(config.engine()), new Owner(identity.cluster(), identity.node()));
                 var server =
                         new DnsServer(loops, DnsSettings.standard(Path.of("/etc/resolv.conf")), engine::nameServers);
-                var standby = new StandbyDns(server)) {
+                var standby = new StandbyDns(server);
+                var ports = new StandbyPorts(identity.node(), DataFiles.routingMode(config.dataDirectory()))) {
             // Loads the engine's upstream resolvers.
             var _ = engine.resolverDefaults();
             long lastRunning = System.nanoTime();
             while (System.nanoTime() - lastRunning < DAEMON_TIMEOUT.toNanos()) {
-                standby.serve(disk.read(identity.node())
+                var state = disk.read(identity.node())
                         .orElseThrow(() -> new IOException("the node has no saved state"))
-                        .nodeState());
+                        .nodeState();
+                standby.serve(state);
+                ports.serve(state);
+                if (process.isEmpty()) {
+                    Thread.sleep(HANDOVER_DELAY);
+                }
                 if (ensureStarted().isAlive()) {
                     lastRunning = System.nanoTime();
-                } else if (standby.daemonListens()) {
+                } else if (standby.daemonListens() && ports.daemonListens()) {
                     break;
                 }
                 TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());

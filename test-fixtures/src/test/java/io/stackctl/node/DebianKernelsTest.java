@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -33,6 +34,7 @@ class DebianKernelsTest {
             "dataplane.rules.AttachedContainerRulesTest",
             "dataplane.rules.BridgeFilterTest",
             "dataplane.rules.PublishedHostAddressesTest",
+            "dataplane.rules.InputGateTest",
             "dataplane.rules.InputRuleTest");
 
     /** Runs in the emulated machine and prints each result immediately. */
@@ -44,6 +46,8 @@ class DebianKernelsTest {
                     .selectors(Stream.of(classes)
                             .map(DiscoverySelectors::selectClass)
                             .toList())
+                    // The machine has no network.
+                    .filters(TagFilter.excludeTags("downloads"))
                     .configurationParameter("junit.jupiter.execution.timeout.testable.method.default", "5 m")
                     .configurationParameter("junit.jupiter.execution.timeout.thread.mode.default", "separate_thread");
             var counts = new SummaryGeneratingListener();

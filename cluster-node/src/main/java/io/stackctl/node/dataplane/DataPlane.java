@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane;
 
+import io.stackctl.node.dataplane.rules.BlockedPort;
 import io.stackctl.node.dataplane.rules.FirewallFaults;
 import io.stackctl.node.docker.StandaloneAttachment;
 import io.stackctl.node.docker.TaskInterface;
@@ -51,5 +52,10 @@ public interface DataPlane {
      */
     default FirewallFaults firewallFaults(Optional<Integer> tunnelPort) {
         return FirewallFaults.NONE;
+    }
+
+    /** Returns those of the routing mesh ports that the host's firewall closes to clients. */
+    default List<BlockedPort> blockedPorts(List<PortSpec> ports) {
+        return List.of();
     }
 }

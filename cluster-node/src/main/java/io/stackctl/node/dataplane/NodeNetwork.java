@@ -5,6 +5,7 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.node.dataplane.dns.DnsServer;
 import io.stackctl.node.dataplane.ingress.BindFailure;
 import io.stackctl.node.dataplane.ingress.IngressProxy;
+import io.stackctl.node.dataplane.rules.BlockedPort;
 import io.stackctl.node.dataplane.rules.ClientPath;
 import io.stackctl.node.dataplane.rules.EngineSubnets;
 import io.stackctl.node.dataplane.rules.Firewall;
@@ -52,6 +53,9 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
 
     /** Retry interval for a tunnel that could not be set up. Each attempt spawns processes. */
     private static final Duration TUNNEL_RETRY_INTERVAL = Duration.ofSeconds(3);
+
+    /** How long a stopping daemon waits for proxied requests. New clients of the proxy wait that much longer. */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
     private static final int DNS_PORT = 53;
 
@@ -238,6 +242,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
             var published = served.rules(proxy.listening(), routedByFirewall, forwarding);
             var rules = new FirewallRuleBuilder(desired, clients.hosts());
             firewall.apply(rules.ipv4(engineSubnets.current(), resolverPort(), published, forwarding));
+            boolean gated = !routedByFirewall && forwarding == Forwarding.ALL;
+            firewall.routeAccepted(gated ? served.rules(proxy.listening(), true, forwarding) : List.of());
             boolean routesIpv6 = routedByFirewall && forwarding == Forwarding.ALL && !filtersOnlyIpv6;
             var ipv6 = routesIpv6 ? served.ipv6(proxy.listening(), new Ipv6Addresses(desired)) : List.<Ipv6Port>of();
             firewall.apply(rules.ipv6(engineSubnets.current(), ipv6, proxy.listening()));
@@ -343,6 +349,15 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         return firewall.faults(RESOLVER_PORT, tunnelPort);
     }
 
+    @Override
+    public List<BlockedPort> blockedPorts(List<PortSpec> ports) {
+        boolean bypassesInputRules = firewallRoutesClients();
+        return firewall.blockedPorts(ports.stream()
+                .filter(port -> !bypassesInputRules || port.proxyProtocol())
+                .filter(ServedPorts::isOnExternalIpv4Address)
+                .toList());
+    }
+
     private void logFailure(List<BindFailure> failed) {
         for (var failure : failed) {
             if (!failures.contains(failure)) {
@@ -353,6 +368,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
 
     @Override
     public void close() {
+        proxy.drain(DRAIN_TIMEOUT);
         proxy.close();
         dns.close();
         firewall.release();

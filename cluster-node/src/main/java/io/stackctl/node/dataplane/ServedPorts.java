@@ -21,6 +21,8 @@ import io.stackctl.view.TaskAssignment;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -194,6 +196,17 @@ final class ServedPorts {
         return port.address()
                 .map(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
                 .orElse(true);
+    }
+
+    /** Whether the port is published on an IPv4 address of this host that other hosts can reach. */
+    static boolean isOnExternalIpv4Address(PortSpec spec) {
+        var port = publishedPort(spec).filter(ServedPorts::isFirewallRoutable);
+        var address = port.flatMap(PublishedPort::address).filter(specific -> !specific.isAnyLocalAddress());
+        try {
+            return port.isPresent() && (address.isEmpty() || NetworkInterface.getByInetAddress(address.get()) != null);
+        } catch (SocketException unreadable) {
+            return false;
+        }
     }
 
     private static List<Target> targets(List<Backend> backends) {

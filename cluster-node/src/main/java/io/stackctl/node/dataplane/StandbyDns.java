@@ -30,20 +30,18 @@ public final class StandbyDns implements AutoCloseable {
      */
     private static final String TABLE = "ip stackctl_dns";
 
-    private static final Duration EXPIRY = Duration.ofSeconds(10);
-    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(3);
+    static final Duration EXPIRY = Duration.ofSeconds(10);
+    static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(3);
 
     private final DnsServer server;
     private final HostProgram nft;
     private Set<InetAddress> diverted = Set.of();
     private long renewedAt;
 
-    public StandbyDns(DnsServer server) throws IOException {
+    public StandbyDns(DnsServer server) throws IOException, InterruptedException {
         this.server = server;
         this.nft = HostProgram.find("nft").orElseThrow(() -> new IOException("nft is not installed"));
-        if (countSockets(PORT) > 0) {
-            throw new IOException("UDP port " + PORT + " is in use");
-        }
+        awaitFreePort();
         // The drop rule is on the prerouting hook. On the input hook, the daemon would mistake it for a host firewall.
         apply("""
                 table %1$s
@@ -65,6 +63,18 @@ public final class StandbyDns implements AutoCloseable {
                   }
                 }
                 """.formatted(TABLE, NodeNetwork.RESOLVER_PORT, PORT));
+    }
+
+    /** The standby of the previous restart may still be draining. One that stays longer also covers this restart. */
+    private static void awaitFreePort() throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        while (countSockets(PORT) > 0) {
+            if (System.nanoTime() - start
+                    > DnsLimits.UPSTREAM_TIMEOUT.multipliedBy(2).toNanos()) {
+                throw new IOException("UDP port " + PORT + " is in use");
+            }
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
     }
 
     /** Serves the names of this state. Call it at least every few seconds to renew the diversion of queries. */

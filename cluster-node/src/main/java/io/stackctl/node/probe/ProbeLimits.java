@@ -48,6 +48,9 @@ public final class ProbeLimits {
      */
     public static final int MAX_OCCUPIED_PORTS = 8;
 
+    /** Maximum ports blocked by firewalls in one report. */
+    public static final int MAX_BLOCKED_PORTS = 64;
+
     /** The maximum number of results waiting to be sent. */
     public static final int MAX_PENDING_RESULTS = 256;
 

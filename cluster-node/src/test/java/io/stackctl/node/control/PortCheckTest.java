@@ -122,6 +122,7 @@ final class PortCheckTest {
         var prober = new HostProber(
                 port -> port.published().filter(_ -> taken).map(number -> "nginx has " + number),
                 _ -> FirewallFaults.NONE,
+                _ -> List.of(),
                 Optional::empty);
         survey.accept(prober.probe(query), node);
         return true;

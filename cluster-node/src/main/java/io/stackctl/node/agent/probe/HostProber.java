@@ -1,15 +1,19 @@
 package io.stackctl.node.agent.probe;
 
+import io.stackctl.node.dataplane.rules.BlockedPort;
 import io.stackctl.node.dataplane.rules.FirewallFaults;
 import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.PortCodec;
+import io.stackctl.wire.proto.FirewallBlockMessage;
 import io.stackctl.wire.proto.HostFirewallMessage;
 import io.stackctl.wire.proto.HostQuery;
 import io.stackctl.wire.proto.HostReport;
 import io.stackctl.wire.proto.PortSpecMessage;
 import io.stackctl.wire.proto.TakenPortMessage;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -18,6 +22,7 @@ import java.util.function.Supplier;
 public final class HostProber {
     private final Function<PortSpec, Optional<String>> portOwners;
     private final Function<Optional<Integer>, FirewallFaults> firewall;
+    private final Function<List<PortSpec>, List<BlockedPort>> blockedPorts;
     private final Supplier<Optional<String>> resticVersion;
     private final MissingPaths paths = new MissingPaths();
 
@@ -28,9 +33,11 @@ public final class HostProber {
     public HostProber(
             Function<PortSpec, Optional<String>> portOwners,
             Function<Optional<Integer>, FirewallFaults> firewall,
+            Function<List<PortSpec>, List<BlockedPort>> blockedPorts,
             Supplier<Optional<String>> resticVersion) {
         this.portOwners = portOwners;
         this.firewall = firewall;
+        this.blockedPorts = blockedPorts;
         this.resticVersion = resticVersion;
     }
 
@@ -45,6 +52,7 @@ public final class HostProber {
             }
         }
         report.addAllMissingPaths(paths.find(query.getPathsList()));
+        report.addAllBlocked(blocked(query.getMeshPortsList()));
         if (query.getFirewall()) {
             var faults = firewall.apply(Optional.of(query.getTunnelPort()).filter(port -> port > 0));
             var message = HostFirewallMessage.newBuilder()
@@ -55,6 +63,28 @@ public final class HostProber {
             report.setFirewall(message).setResticVersion(resticVersion.get().orElse(""));
         }
         return report.build();
+    }
+
+    private List<FirewallBlockMessage> blocked(List<PortSpecMessage> messages) {
+        var ports = new ArrayList<PortSpec>();
+        try {
+            for (var message : messages) {
+                ports.add(PortCodec.fromMessage(message));
+            }
+        } catch (DecodeException unsupported) {
+            return List.of();
+        }
+        if (ports.isEmpty()) {
+            return List.of();
+        }
+        return blockedPorts.apply(ports).stream()
+                .limit(ProbeLimits.MAX_BLOCKED_PORTS)
+                .map(blocked -> FirewallBlockMessage.newBuilder()
+                        .setIndex(ports.indexOf(blocked.port()))
+                        .setCommand(blocked.command())
+                        .setExceptTrusted(blocked.exceptTrusted())
+                        .build())
+                .toList();
     }
 
     private Optional<String> portOwner(PortSpecMessage port) {

@@ -59,6 +59,7 @@ final class DeployCalls {
                 .clearDataLoss()
                 .addAllDataLoss(volumes.withoutEmptyVolumes(reply.getDataLossList(), before))
                 .addAllWarnings(portWarnings)
+                .addAllWarnings(ports.firewallWarnings(stack.services()))
                 .addAllWarnings(bindWarnings)
                 .addAllWarnings(notes)
                 .build();
@@ -87,6 +88,7 @@ final class DeployCalls {
         }
         return message.getTakesWarnings()
                 ? plan.toBuilder()
+                        .addAllWarnings(ports.firewallWarnings(stack.services()))
                         .addAllWarnings(findings.missingOnSomeNodes())
                         .addAllWarnings(discovered.notes(state))
                         .build()

@@ -53,6 +53,7 @@ final class ServiceCalls {
         var current = Lookup.service(publisher.state(), decoded.request().spec().name());
         return ServiceMessages.reply(result, current, decoded.unchecked()).toBuilder()
                 .addAllWarnings(portWarnings)
+                .addAllWarnings(ports.firewallWarnings(List.of(decoded.request().spec())))
                 .addAllWarnings(notes)
                 .build();
     }
@@ -67,6 +68,7 @@ final class ServiceCalls {
         var current = Lookup.service(publisher.state(), message.getServiceId());
         return ServiceMessages.reply(result, current, decoded.unchecked()).toBuilder()
                 .addAllWarnings(portWarnings)
+                .addAllWarnings(ports.firewallWarnings(List.of(decoded.request().spec())))
                 .addAllWarnings(notes)
                 .build();
     }

@@ -15,11 +15,16 @@ final class HostFindings {
     private HostFindings() {}
 
     static ProbeHostsReply of(ClusterState state, HostSurvey survey) throws InterruptedException {
-        var query = hostQuery(state);
+        var firewalls = new FirewallCheck(state);
+        state.services()
+                .values()
+                .filter(service -> !service.removing())
+                .forEach(service -> firewalls.add(service.name(), service.ports()));
+        var query = hostQuery(state).toBuilder().mergeFrom(firewalls.query()).build();
         var reports = survey.query(
                 state.nodes().values().collect(Collectors.toMap(Node::id, _ -> query)),
                 SurveyLimits.HOST_CHECK_TIMEOUT);
-        var reply = ProbeHostsReply.newBuilder();
+        var reply = ProbeHostsReply.newBuilder().addAllBlockedPorts(firewalls.findings(reports));
         reports.forEach((node, report) -> {
             var host = ProbedHostMessage.newBuilder()
                     .setHostname(

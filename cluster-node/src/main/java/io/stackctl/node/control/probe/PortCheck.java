@@ -6,6 +6,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -41,6 +42,33 @@ public final class PortCheck {
     /** The check of bind sources, which queries the same nodes. */
     public BindCheck bindCheck() {
         return new BindCheck(survey);
+    }
+
+    /** Returns a warning for each published port that host firewalls block. An automatic port is checked once it is assigned. */
+    public List<String> firewallWarnings(List<ServiceSpec> services) throws InterruptedException {
+        var current = state.get();
+        var check = new FirewallCheck(current);
+        for (var service : services) {
+            check.add(
+                    service.name(),
+                    service.ports().stream()
+                            .map(port -> assigned(current, service, port))
+                            .toList());
+        }
+        return check.warnings(survey);
+    }
+
+    private static PortSpec assigned(ClusterState state, ServiceSpec service, PortSpec port) {
+        if (port.published().isPresent()) {
+            return port;
+        }
+        return Lookup.serviceByName(state, service.name()).stream()
+                .flatMap(live -> live.ports().stream())
+                .filter(live -> live.target() == port.target()
+                        && live.protocol() == port.protocol()
+                        && !service.ports().contains(live))
+                .findFirst()
+                .orElse(port);
     }
 
     private record PortInUse(NewPort port, Node node, String holder) {

@@ -2,6 +2,7 @@ package io.stackctl.node.dataplane.ingress;
 
 import io.stackctl.node.dataplane.ingress.Listener.BindResult;
 import io.stackctl.node.io.EventLoops;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * The other methods may be called from any thread at any time.
  */
 public final class IngressProxy implements AutoCloseable {
+    private static final Duration DRAIN_POLL_INTERVAL = Duration.ofMillis(10);
+
     private final ProxyContext context;
     private final Map<PublishedPort, Listener> listeners = new ConcurrentHashMap<>();
 
@@ -156,6 +159,19 @@ public final class IngressProxy implements AutoCloseable {
     /** Ends all remaining traffic to the backend: TCP connections are reset, and UDP clients get another backend. */
     public void drop(String backendId) {
         context.openConnections().close(backendId);
+    }
+
+    /** Stops listening, and waits up to {@code timeout} for open connections to end. */
+    public void drain(Duration timeout) {
+        closeAllBut(Set.of());
+        long start = System.nanoTime();
+        try {
+            while (context.connectionLimit().inUse() > 0 && System.nanoTime() - start < timeout.toNanos()) {
+                Thread.sleep(DRAIN_POLL_INTERVAL);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Stops serving and closes all connections. */

@@ -136,7 +136,7 @@ final class AcceptRules {
     }
 
     /** Returns empty if the table has rules that this program cannot list. Individual chains may still be readable. */
-    private static Optional<String> list(HostProgram iptables) {
+    static Optional<String> list(HostProgram iptables) {
         try {
             return Optional.of(iptables.list("--wait", "5", "-S")).filter(output -> output.contains("-P " + INPUT));
         } catch (IOException unreadable) {

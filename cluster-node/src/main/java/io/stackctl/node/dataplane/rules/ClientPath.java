@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 public enum ClientPath {
     /** In the kernel. Tasks see the client's address, and the host's rules for incoming packets are bypassed. */
     NFTABLES,
-    /** Through the daemon's proxy. The host's rules decide which clients can connect. */
+    /** Through the {@link InputGate} or the daemon's proxy. The host's rules decide which clients can connect. */
     PROXY;
 
     public static Optional<ClientPath> parse(String text) {

@@ -5,11 +5,15 @@ import io.stackctl.node.dataplane.conntrack.ConnectionTable;
 import io.stackctl.node.dataplane.tunnel.HostProgram;
 import io.stackctl.node.dataplane.tunnel.Inet;
 import io.stackctl.node.dataplane.tunnel.Tunnels;
+import io.stackctl.node.dataplane.tunnel.Underlay;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
+import io.stackctl.spec.PortSpec;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -45,7 +49,8 @@ public final class Firewall {
             EngineTable engine,
             MacRewriteTable macRewrites,
             TableNames names,
-            Ipv6Firewall ipv6) {}
+            Ipv6Firewall ipv6,
+            InputGate gate) {}
 
     public Firewall(NodeId node) {
         this(TableNames.of(node), true);
@@ -95,7 +100,8 @@ public final class Firewall {
                 new EngineTable(nft.get()),
                 new MacRewriteTable(nft.get(), name),
                 new TableNames(nft.get()),
-                new Ipv6Firewall(nft.get(), ip.get(), name, pickFirstTarget)));
+                new Ipv6Firewall(nft.get(), ip.get(), name, pickFirstTarget),
+                new InputGate(nft.get(), ip.get(), TableNames.gateOf(name), Optional.empty())));
     }
 
     private Optional<Components> unavailable(String reason) {
@@ -155,6 +161,18 @@ public final class Firewall {
         applied = Optional.of(rules);
         active.bridges().apply(rules.bridges());
         stale = false;
+    }
+
+    /** Routes connections to these ports in the kernel, once the host's input rules have accepted them. */
+    public synchronized void routeAccepted(List<PortRules> ports) throws IOException {
+        if (isAvailable()) {
+            try {
+                components.orElseThrow().gate().apply(ports);
+            } catch (IOException failure) {
+                stale = true;
+                throw failure;
+            }
+        }
     }
 
     /** Whether the latest rules or virtual IPs failed to apply, so that connections may still use older rules. */
@@ -218,6 +236,7 @@ public final class Firewall {
             active.get().table().check();
             active.get().ipv6().check();
             active.get().bridges().check();
+            active.get().gate().check();
         }
     }
 
@@ -239,6 +258,21 @@ public final class Firewall {
         }
     }
 
+    /** Returns those of the published ports that the host's input rules block, without blocking updates. */
+    public List<BlockedPort> blockedPorts(List<PortSpec> ports) {
+        var nft = HostProgram.find("nft");
+        if (!enabled || ports.isEmpty() || nft.isEmpty()) {
+            return List.of();
+        }
+        try {
+            var uplink = Underlay.defaultRouteInterface().map(NetworkInterface::getName);
+            return BlockedPort.find(FilterHook.read(nft.get(), FilterHook.INPUT), ports, uplink);
+        } catch (IOException unreadable) {
+            LOG.warn("cannot read the host's firewall rules: {}", unreadable.getMessage());
+            return List.of();
+        }
+    }
+
     private synchronized Optional<Components> activeComponents() {
         return firstApply ? Optional.empty() : components;
     }
@@ -247,11 +281,13 @@ public final class Firewall {
     public synchronized void remove() throws IOException {
         if (isAvailable()) {
             var active = components.orElseThrow();
+            active.gate().remove();
             active.table().remove();
             active.ipv6().remove();
             setMacAddresses(Map.of());
             if (active.names().all().isEmpty()) {
                 active.accept().remove();
+                active.gate().removeDevice();
                 active.ipv6().removeAcceptRules();
             }
             firstApply = true;

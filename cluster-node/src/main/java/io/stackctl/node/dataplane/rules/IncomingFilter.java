@@ -24,10 +24,10 @@ public final class IncomingFilter {
      * With --terse, nft 1.0.0 also omits the contents of inline sets, which may include jump targets. A real rule
      * cannot have an empty set, so a match means that the rules must be listed again in full.
      */
-    private static final Pattern EMPTY_SET = Pattern.compile("\\{ *}");
+    static final Pattern EMPTY_SET = Pattern.compile("\\{ *}");
 
     private static final Pattern CHAIN = Pattern.compile("^\\s*chain (\\S+) \\{$");
-    static final Pattern JUMP = Pattern.compile("\\b(?:jump|goto) ([^\\s,}]+)");
+    private static final Pattern JUMP = Pattern.compile("\\b(?:jump|goto) ([^\\s,}]+)");
     private static final Pattern REFUSAL =
             Pattern.compile("\\b(drop|reject|queue)\\b|xt target \"(REJECT|DROP|NFQUEUE|TARPIT)");
 
@@ -128,7 +128,7 @@ public final class IncomingFilter {
     }
 
     /** Returns the chains attached to the input hook. */
-    static List<String> inputChains(Map<String, StringBuilder> chains) {
+    private static List<String> inputChains(Map<String, StringBuilder> chains) {
         return chains.entrySet().stream()
                 .filter(chain -> chain.getValue().toString().contains("hook input"))
                 .map(Map.Entry::getKey)

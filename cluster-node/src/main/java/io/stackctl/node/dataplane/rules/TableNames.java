@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  */
 final class TableNames {
     private static final String PREFIX = "stackctl-";
+    private static final String GATE_SUFFIX = "-gate";
     private static final int MAX_ID_LENGTH = 12;
     private static final Pattern TABLE = Pattern.compile("(?m)^table ip (" + PREFIX + "\\S+)$");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"/]+)\"");
@@ -29,6 +30,11 @@ final class TableNames {
                 + node.value().substring(0, Math.min(MAX_ID_LENGTH, node.value().length()));
     }
 
+    /** Returns the name of the {@link InputGate} table that belongs to a node's table. */
+    static String gateOf(String table) {
+        return table + GATE_SUFFIX;
+    }
+
     static boolean isOurs(String table) {
         return table.startsWith(PREFIX);
     }
@@ -37,6 +43,7 @@ final class TableNames {
         return TABLE.matcher(nft.run("", "list", "tables", "ip"))
                 .results()
                 .map(found -> found.group(1))
+                .filter(table -> !table.endsWith(GATE_SUFFIX))
                 .toList();
     }
 
@@ -47,7 +54,7 @@ final class TableNames {
     void removeAbandoned(String ownTable) throws IOException {
         for (var table : all()) {
             if (!table.equals(ownTable) && !hasBridge(table)) {
-                var _ = nft.run(Ruleset.removeScript(table), "-f", "-");
+                var _ = nft.run(Ruleset.removeScript(table) + Ruleset.removeScript(gateOf(table)), "-f", "-");
                 Ipv6Table.remove(nft, table);
             }
         }

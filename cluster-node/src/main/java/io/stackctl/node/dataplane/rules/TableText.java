@@ -54,7 +54,7 @@ final class TableText {
             """;
 
     /** Long timeouts, so that half-closed and long-idle connections are not dropped from connection tracking. */
-    private static final String LONG_TIMEOUTS = """
+    static final String LONG_TIMEOUTS = """
              ct timeout patient { protocol tcp; l3proto ip; policy = { established: 432000, close_wait: 43200, fin_wait: 43200 }; }
             """;
 

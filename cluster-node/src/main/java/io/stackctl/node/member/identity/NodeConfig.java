@@ -88,7 +88,7 @@ public record NodeConfig(
                                      On a manager, serve only reads, backups and rm, and do not reconcile. Containers
                                      keep running. Use this to recover from a bug that stops the managers
               --keep-dns COMMAND...  Instead of starting a daemon, serve container DNS while COMMAND restarts the
-                                     running one, as in: stackd --keep-dns systemctl restart stackd
+                                     running one, as in: stackd --keep-dns sv restart stackd
 
             A locked manager reads its unlock key from $CREDENTIALS_DIRECTORY/stackctl-unlock-key, which systemd provides.
             """;

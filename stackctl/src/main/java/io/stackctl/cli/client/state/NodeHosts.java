@@ -13,7 +13,10 @@ import java.util.Optional;
  * @param hosts the hosts that responded
  * @param dataPathRange the range of the node-to-node addresses; empty until they are allocated
  */
-public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
+public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange, List<BlockedPort> blockedPorts) {
+    /** A published port that host firewalls block, as lines for the user. */
+    public record BlockedPort(String problem, String remedy) {}
+
     /**
      * The results for one host.
      *
@@ -36,7 +39,11 @@ public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
 
     public static NodeHosts of(ProbeHostsReply reply) {
         return new NodeHosts(
-                reply.getHostsList().stream().map(NodeHosts::host).toList(), Subnet.parse(reply.getDataPathRange()));
+                reply.getHostsList().stream().map(NodeHosts::host).toList(),
+                Subnet.parse(reply.getDataPathRange()),
+                reply.getBlockedPortsList().stream()
+                        .map(port -> new BlockedPort(port.getProblem(), port.getRemedy()))
+                        .toList());
     }
 
     private static Host host(ProbedHostMessage host) {

@@ -344,8 +344,8 @@ public final class DoctorCommand implements Callable<Integer> {
             throws ClusterException, InterruptedException {
         try {
             var probed = client.swarm().probeHosts();
-            var findings =
-                    new ArrayList<>(HostChecks.of(probed.hosts(), nodes.nodes().size()));
+            var findings = new ArrayList<>(HostChecks.of(
+                    probed.hosts(), probed.blockedPorts(), nodes.nodes().size()));
             if (needsRestic) {
                 findings.addAll(BackupChecks.ofRestic(probed.hosts()));
             }

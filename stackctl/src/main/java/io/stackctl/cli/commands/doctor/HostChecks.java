@@ -12,8 +12,10 @@ public final class HostChecks {
     private HostChecks() {}
 
     /** Checks the {@code hosts} that responded, out of {@code nodeCount} nodes in total. */
-    public static List<Finding> of(List<NodeHosts.Host> hosts, int nodeCount) {
+    public static List<Finding> of(
+            List<NodeHosts.Host> hosts, List<NodeHosts.BlockedPort> blockedPorts, int nodeCount) {
         var findings = new ArrayList<Finding>();
+        blockedPorts.forEach(port -> findings.add(Finding.warn(CHECK, port.problem(), port.remedy())));
         for (var host : hosts) {
             host.portConflicts()
                     .forEach(port -> findings.add(Finding.warn(

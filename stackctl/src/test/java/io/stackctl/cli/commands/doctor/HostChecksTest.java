@@ -13,6 +13,7 @@ class HostChecksTest {
         return HostChecks.of(
                 List.of(new NodeHosts.Host(
                         "m1", List.of(), dropping, "ct mark 1 accept", closeWait, Optional.empty(), Optional.empty())),
+                List.of(),
                 2);
     }
 
@@ -29,7 +30,7 @@ class HostChecksTest {
     void aKernelThatKeepsItsConnectionsFromTheDaemonIsNamed() {
         var host = new NodeHosts.Host(
                 "m1", List.of(), List.of(), "", Optional.empty(), Optional.of("refused"), Optional.empty());
-        assertThat(HostChecks.of(List.of(host), 1))
+        assertThat(HostChecks.of(List.of(host), List.of(), 1))
                 .containsExactly(Finding.warn(
                         HostChecks.CHECK,
                         "on m1, connections cannot be moved away from tasks that have left the load balancer: refused",
