@@ -69,3 +69,11 @@ groups:
         annotations:
           summary: "{{ $value }} backups have failed or are overdue"
           description: "Run stackctl backup status."
+
+      - alert: StandbyNotReady
+        expr: max(stackctl_volume_standbys_not_ready) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} volumes have no standby that could take over"
+          description: "Run stackctl volume ls."

@@ -301,6 +301,13 @@ async function backupScenario() {
   await see('5 h ago', region('Volumes'));
   await see('5 h ago', card);
   await photograph('failed-backup');
+
+  await see('pending', region('Volumes'));
+  const standby = { state: 'stale', error: '', node: 'gone', hostname: 'node2', dataAt: Date.now() - 2.5 * 3_600_000 };
+  const volumes = [{ name: 'shop_data', stack: 'shop', services: [], copies: [], standby }];
+  await page.route(/\/volumes\?/, route => route.fulfill({ json: { volumes, warnings: [] } }));
+  await page.reload();
+  await see('node2, 2 h ago', region('Volumes'));
 }
 
 try {

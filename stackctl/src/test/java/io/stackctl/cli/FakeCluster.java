@@ -1,6 +1,7 @@
 package io.stackctl.cli;
 
 import com.google.protobuf.ByteString;
+import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -78,6 +79,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** A fake manager that serves test-supplied responses over an in-process channel. */
 public final class FakeCluster implements AutoCloseable {
@@ -142,7 +144,8 @@ public final class FakeCluster implements AutoCloseable {
     private final String name = UUID.randomUUID().toString();
     private final Server server;
 
-    public FakeCluster() {
+    /** Each of the {@code replacements} is served instead of the fake of the same service. */
+    public FakeCluster(BindableService... replacements) {
         try {
             server = InProcessServerBuilder.forName(name)
                     .addService(new Control())
@@ -152,6 +155,9 @@ public final class FakeCluster implements AutoCloseable {
                     .addService(operations)
                     .addService(backups)
                     .addService(backups.volumes)
+                    .addServices(Stream.of(replacements)
+                            .map(BindableService::bindService)
+                            .toList())
                     .build()
                     .start();
         } catch (IOException impossible) {

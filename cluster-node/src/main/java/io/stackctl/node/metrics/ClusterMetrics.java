@@ -9,6 +9,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
 import io.stackctl.inspect.ServiceCounts;
+import io.stackctl.standby.StandbyStatus;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
@@ -25,7 +26,9 @@ final class ClusterMetrics {
 
     static void add(ClusterState state, MetricsBuilder metrics) {
         new ClusterMetrics(state).add(metrics);
-        BackupMetrics.add(state, Instant.now(), metrics);
+        var now = Instant.now();
+        BackupMetrics.add(state, now, metrics);
+        StandbyMetrics.add(StandbyStatus.all(state, now).values(), now, metrics);
     }
 
     private void add(MetricsBuilder metrics) {

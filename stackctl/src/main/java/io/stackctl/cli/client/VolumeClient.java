@@ -7,6 +7,7 @@ import io.stackctl.cli.client.call.Calls;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.ClusterException.Reason;
 import io.stackctl.cli.client.connection.Limits;
+import io.stackctl.cli.client.state.VolumeStandby;
 import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.wire.ArchiveChecksum;
 import io.stackctl.wire.Pairs;
@@ -15,8 +16,11 @@ import io.stackctl.wire.proto.ExportVolumeRequest;
 import io.stackctl.wire.proto.ImportVolumePart;
 import io.stackctl.wire.proto.ImportVolumeStart;
 import io.stackctl.wire.proto.ListVolumesRequest;
+import io.stackctl.wire.proto.ListedFailover;
+import io.stackctl.wire.proto.ListedStandby;
 import io.stackctl.wire.proto.ListedVolume;
 import io.stackctl.wire.proto.MoveVolumeRequest;
+import io.stackctl.wire.proto.PromoteVolumeRequest;
 import io.stackctl.wire.proto.RestorePlanMessage;
 import io.stackctl.wire.proto.VolumeArchivePart;
 import io.stackctl.wire.proto.VolumeCopyRequest;
@@ -26,6 +30,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -93,7 +98,31 @@ public final class VolumeClient {
                                 copy.getStatus(),
                                 copy.getResponded(),
                                 copy.hasFound() ? Optional.of(read(copy.getFound())) : Optional.empty()))
-                        .toList());
+                        .toList(),
+                volume.hasStandby() ? Optional.of(read(volume.getStandby())) : Optional.empty());
+    }
+
+    private static VolumeStandby read(ListedStandby standby) {
+        var copy = new VolumeStandby.Copy(
+                standby.getNodeId(),
+                standby.getHostname(),
+                Instant.ofEpochMilli(standby.getDataAtMillis()),
+                Duration.ofMillis(standby.getAgeMillis()));
+        return new VolumeStandby(
+                standby.getState(),
+                standby.getAutomatic(),
+                standby.hasDataAtMillis() ? Optional.of(copy) : Optional.empty(),
+                standby.getError(),
+                standby.getGroupList(),
+                standby.hasLastFailover() ? Optional.of(read(standby.getLastFailover())) : Optional.empty());
+    }
+
+    private static VolumeStandby.Failover read(ListedFailover failover) {
+        return new VolumeStandby.Failover(
+                failover.getFrom(),
+                failover.getTo(),
+                Instant.ofEpochMilli(failover.getDataAtMillis()),
+                Instant.ofEpochMilli(failover.getAtMillis()));
     }
 
     private static VolumeState.Details read(EngineVolumeMessage found) {
@@ -223,6 +252,17 @@ public final class VolumeClient {
                                 .setDetach(options.detach())
                                 .build()),
                 progress);
+    }
+
+    /** Replaces the volume and the others of its group with their standby copy. */
+    public void promote(String name, boolean force, boolean detach, Progress progress)
+            throws ClusterException, InterruptedException {
+        var request = PromoteVolumeRequest.newBuilder()
+                .setName(name)
+                .setForce(force)
+                .setDetach(detach)
+                .build();
+        streamProgress(VolumesGrpc.newBlockingV2Stub(channel).promoteVolume(request), progress);
     }
 
     static void streamProgress(BlockingClientCall<?, VolumeProgress> call, Progress progress)

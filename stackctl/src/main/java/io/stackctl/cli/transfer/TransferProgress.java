@@ -43,15 +43,18 @@ public final class TransferProgress implements VolumeClient.Progress, AutoClosea
      * Adds a note on the state of the volume's data to a failure that occurred in the middle of an import or a move.
      */
     public ClusterException withRecoveryHint(ClusterException failure, String volume) {
+        return withHint(
+                failure,
+                "The transfer did not finish. The services restart within a minute with a complete"
+                        + " copy; check it with: stackctl volume ls --filter name=" + volume);
+    }
+
+    /** Adds the hint if the operation has begun, and the cluster has not confirmed its result. */
+    public ClusterException withHint(ClusterException failure, String hint) {
         if (!started || committed) {
             return failure;
         }
-        return new ClusterException(
-                failure.reason(),
-                failure.getMessage()
-                        + "\nThe transfer did not finish. The services restart within a minute with a complete"
-                        + " copy; check it with: stackctl volume ls --filter name=" + volume,
-                failure.details());
+        return new ClusterException(failure.reason(), failure.getMessage() + "\n" + hint, failure.details());
     }
 
     @Override

@@ -10,10 +10,16 @@ import java.util.Optional;
  * @param stack the stack that owns it; empty for none
  * @param services the services that mount it
  */
-public record VolumeState(String name, String stack, List<String> services, List<Copy> copies) {
+public record VolumeState(
+        String name, String stack, List<String> services, List<Copy> copies, Optional<VolumeStandby> standby) {
     public VolumeState {
         services = List.copyOf(services);
         copies = List.copyOf(copies);
+    }
+
+    /** The standby's copy is not an engine volume, so it is not among {@link #copies}. */
+    public Optional<VolumeStandby.Copy> standbyCopy() {
+        return standby.flatMap(VolumeStandby::copy);
     }
 
     /**

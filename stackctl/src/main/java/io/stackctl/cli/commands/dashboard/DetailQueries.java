@@ -5,6 +5,7 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.NetworkState;
 import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.VolumeStandby;
 import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cli.commands.stack.RevisionChanges;
 import io.stackctl.cli.listing.RevisionRows;
@@ -130,7 +131,7 @@ final class DetailQueries {
     }
 
     private static Fields volume(VolumeState volume) {
-        return new Fields()
+        var fields = new Fields()
                 .put("name", Value.of(volume.name()))
                 .put("stack", Value.of(volume.stack()))
                 .put("services", Value.of(volume.services()))
@@ -143,6 +144,17 @@ final class DetailQueries {
                                         .put("status", Value.of(copy.status()))
                                         .put("responded", Value.of(copy.responded()))
                                         .put("exists", Value.of(copy.details().isPresent())))));
+        volume.standby().ifPresent(standby -> fields.object("standby", standby(standby)));
+        return fields;
+    }
+
+    private static Fields standby(VolumeStandby standby) {
+        var fields = new Fields().put("state", Value.of(standby.state())).put("error", Value.of(standby.error()));
+        standby.copy()
+                .ifPresent(copy -> fields.put("node", Value.of(copy.nodeId()))
+                        .put("hostname", Value.of(copy.hostname()))
+                        .put("dataAt", JsonValues.time(copy.dataAt())));
+        return fields;
     }
 
     private static Fields network(NetworkState network) {

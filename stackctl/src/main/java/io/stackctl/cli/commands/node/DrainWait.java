@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Waits until a node has no more tasks. A node that is down is not waited for. */
+/** Waits until a node has no more tasks, and its volumes have switched to their standbys. A node that is down is not waited for. */
 final class DrainWait {
     private final CommandContext context;
     private final ClusterClient client;
@@ -35,39 +35,58 @@ final class DrainWait {
 
     /** {@code name} is the node as the user specified it. */
     ExitCode run(NodeId node, String name) throws ClusterException, InterruptedException {
+        var volumes = new DrainedVolumes(context, client, node);
         var message = "";
         while (true) {
             var response = client.tasksOn(List.of(node.value()));
             var remaining = remainingTasks(response, node);
-            if (remaining.isEmpty()) {
-                return ExitCode.SUCCESS;
-            }
             if (isDown(response, node)) {
-                context.printNotice(name
-                        + " is down, so stackctl is not waiting for it; the cluster reschedules its tasks on other nodes: "
-                        + remaining);
+                if (!remaining.isEmpty()) {
+                    context.printNotice(name
+                            + " is down, so stackctl is not waiting for it; the cluster reschedules its tasks on other nodes: "
+                            + remaining);
+                }
                 return ExitCode.SUCCESS;
             }
-            var pinned = pinnedTasks(node);
-            if (!pinned.isEmpty()) {
-                context.printNotice(name + " still runs tasks that cannot move because their data is on it:");
-                pinned.forEach(line -> context.printNotice("  " + line));
-                return ExitCode.CANNOT_BE_PLACED;
+            // A switch copies its last changes after the tasks have stopped, so the node is still needed then.
+            boolean tasksDone = remaining.isEmpty() || !pinnedTasks(node).isEmpty();
+            var switching = tasksDone ? volumes.switching() : "";
+            if (tasksDone && switching.isEmpty()) {
+                if (remaining.isEmpty()) {
+                    return ExitCode.SUCCESS;
+                }
+                if (reportPinnedTasks(node, name)) {
+                    return ExitCode.CANNOT_BE_PLACED;
+                }
             }
-            if (!remaining.equals(message)) {
-                context.printNotice(name + " is still running " + remaining);
-                message = remaining;
+            var status = name
+                    + (switching.isEmpty()
+                            ? " is still running " + remaining
+                            : " is switching volumes to their standbys: " + switching);
+            if (!status.equals(message)) {
+                context.printNotice(status);
+                message = status;
             }
             if (timeout.isPresent()
                     && System.nanoTime() - started >= timeout.get().toNanos()) {
-                context.printNotice("timeout after " + Durations.brief(timeout.get()) + ": " + name
-                        + " is still running " + remaining
+                context.printNotice("timeout after " + Durations.brief(timeout.get()) + ": " + status
                         + "; the cluster continues to move the tasks that fit on other nodes. Run `stackctl node ps "
                         + name + "` to see the tasks that remain");
                 return ExitCode.TIMEOUT;
             }
             TimeUnit.NANOSECONDS.sleep(Limits.DRAIN_POLL_INTERVAL.toNanos());
         }
+    }
+
+    /** Reads the tasks again, because a switch may have just ended. Returns whether any are pinned. */
+    private boolean reportPinnedTasks(NodeId node, String name) throws ClusterException, InterruptedException {
+        var pinned = pinnedTasks(node);
+        if (pinned.isEmpty()) {
+            return false;
+        }
+        context.printNotice(name + " still runs tasks that cannot move because their data is on it:");
+        pinned.forEach(line -> context.printNotice("  " + line));
+        return true;
     }
 
     /**

@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl node update --availability drain --wait worker1",
+            "  stackctl node update --availability drain --wait --move-volumes worker1",
             "  stackctl node update --label-add disk=ssd worker1"
         })
 public final class UpdateNodeCommand implements Callable<Integer> {
@@ -58,6 +59,11 @@ public final class UpdateNodeCommand implements Callable<Integer> {
     private boolean wait;
 
     @Option(
+            names = "--move-volumes",
+            description = "First move the volumes that have no standby to other nodes (requires --wait)")
+    private boolean moveVolumes;
+
+    @Option(
             names = "--timeout",
             paramLabel = "DURATION",
             description = "Timeout for --wait, e.g. 90s or 10m; 0 waits indefinitely (default: 10m)")
@@ -75,6 +81,9 @@ public final class UpdateNodeCommand implements Callable<Integer> {
         if (timeout.isPresent() && !wait) {
             throw CommandException.error("--timeout requires --wait");
         }
+        if (moveVolumes && !wait) {
+            throw CommandException.error("--move-volumes requires --wait");
+        }
         var labels = new TreeMap<String, String>();
         for (var label : addLabels) {
             int equals = label.indexOf('=');
@@ -91,8 +100,12 @@ public final class UpdateNodeCommand implements Callable<Integer> {
         var limit = Optional.of(timeout.orElse(Limits.WAIT_TIMEOUT)).filter(Duration::isPositive);
         var found = NodeNames.find(client.nodes(), node).only();
         // A node that has been removed in the meantime has no cluster tasks to wait for.
-        return found.isEmpty()
-                ? ExitCode.SUCCESS
-                : new DrainWait(context, client, limit).run(found.get().id(), node);
+        if (found.isEmpty()) {
+            return ExitCode.SUCCESS;
+        }
+        var id = found.get().id();
+        boolean moveFailed = moveVolumes && !new DrainedVolumes(context, client, id).moveOthers();
+        var result = new DrainWait(context, client, limit).run(id, node);
+        return moveFailed && result == ExitCode.SUCCESS ? ExitCode.ERROR : result;
     }
 }

@@ -38,7 +38,8 @@ public final class ListVolumesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var filters = VolumeRows.filters(filter.flags);
-        var listing = list.listing(VolumeRows.LAYOUT);
+        // Reports an invalid --format before connecting.
+        var _ = list.listing(VolumeRows.LAYOUT);
         try (var client = context.connect()) {
             var listed = client.volumes().list(List.of(), !list.namesOnly());
             var backups =
@@ -56,7 +57,10 @@ public final class ListVolumesCommand implements Callable<Integer> {
                     (volume, copy) -> copy.isCurrent() || backups.savesCopyOn(volume, copy.nodeId())
                             ? ages.getOrDefault(volume, "")
                             : "");
-            context.print((ages.isEmpty() ? listing : list.listing(VolumeRows.WITH_BACKUPS)).print(rows));
+            boolean standbys = listed.volumes().stream()
+                    .anyMatch(volume -> volume.standby().isPresent());
+            context.print(
+                    list.listing(VolumeRows.layout(!ages.isEmpty(), standbys)).print(rows));
             VolumeCopies.printWarnings(context, listed);
         }
         return ExitCode.SUCCESS.number();

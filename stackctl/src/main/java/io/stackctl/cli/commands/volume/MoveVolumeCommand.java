@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl volume move shop_data node2",
             "  stackctl volume move --use-existing shop_data node1",
             "",
-            "Stops the tasks, copies and verifies the data, and starts the tasks on NODE.",
+            "Copies the data while the tasks run, stops them for the last changes, and starts them on NODE.",
             "The old copy stays until you remove it. Interrupting the command abandons the move."
         })
 public final class MoveVolumeCommand implements Callable<Integer> {
@@ -46,6 +46,10 @@ public final class MoveVolumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        // The leader would choose a node, which a script with an unset variable does not intend.
+        if (target.isEmpty()) {
+            throw CommandException.error("NODE must not be empty");
+        }
         if (useExisting && options.replace) {
             throw CommandException.error("--use-existing and --replace cannot be used together");
         }

@@ -1,6 +1,5 @@
 package io.stackctl.cli.commands.volume;
 
-import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -64,17 +63,15 @@ public final class RemoveVolumesCommand implements Callable<Integer> {
             var removal = new VolumeRemoval(context, client);
             var errors = new ArrayList<String>();
             for (var name : names.stream().distinct().toList()) {
-                var copies = VolumeCopies.onNode(
-                        VolumeCopies.findVolume(listed, name)
-                                .map(VolumeState::copies)
-                                .orElse(List.of()),
-                        selected);
+                var volume = VolumeCopies.findVolume(listed, name);
+                var copies = volume.map(found -> VolumeCopies.removableOn(found, selected))
+                        .orElse(List.of());
                 if (copies.isEmpty() && !force) {
                     errors.add(VolumeCopies.notFoundMessage(name) + (node.isEmpty() ? "" : " on node " + node));
                 } else if (copies.size() > 1 && !all) {
                     errors.add(VolumeCopies.ambiguousMessage(name, copies) + ", or all with --all");
                 } else {
-                    removal.add(name, copies);
+                    volume.ifPresent(found -> removal.add(found, copies));
                 }
             }
             if (confirm) {

@@ -14,6 +14,7 @@ public final class VolumeCommands {
             leaf(InspectVolumesCommand::new, "inspect"),
             leaf(ListVolumesCommand::new, "ls", "list"),
             leaf(MoveVolumeCommand::new, "move"),
+            leaf(PromoteVolumeCommand::new, "promote"),
             leaf(RemoveVolumesCommand::new, "rm", "remove"));
 
     private VolumeCommands() {}

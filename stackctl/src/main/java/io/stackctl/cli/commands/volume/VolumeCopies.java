@@ -10,6 +10,9 @@ import java.util.Optional;
 
 /** Selects volumes and their copies from a listing. */
 final class VolumeCopies {
+    /** The status of a standby that is selected for removal. */
+    static final String STANDBY = "standby";
+
     private static final int SHORT_ID_LENGTH = 12;
 
     private VolumeCopies() {}
@@ -40,6 +43,18 @@ final class VolumeCopies {
         return exact.isEmpty() && node.length() >= SHORT_ID_LENGTH
                 ? copies.stream().filter(copy -> copy.nodeId().startsWith(node)).toList()
                 : exact;
+    }
+
+    /** As {@link #onNode}, but selects the standby on a node that has no other copy. */
+    static List<VolumeState.Copy> removableOn(VolumeState volume, String node) {
+        var copies = onNode(volume.copies(), node);
+        if (!copies.isEmpty() || volume.standbyCopy().isEmpty()) {
+            return copies;
+        }
+        var standby = volume.standbyCopy().get();
+        return onNode(
+                List.of(new VolumeState.Copy(standby.nodeId(), standby.hostname(), STANDBY, true, Optional.empty())),
+                node);
     }
 
     /** Resolves {@code self} to the ID of the connected manager, which only that manager knows. */

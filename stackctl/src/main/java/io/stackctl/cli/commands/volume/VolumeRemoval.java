@@ -18,7 +18,7 @@ public final class VolumeRemoval {
     private final ClusterClient client;
     private final List<Entry> entries = new ArrayList<>();
 
-    private record Entry(String volume, VolumeState.Copy copy) {}
+    private record Entry(String volume, VolumeState.Copy copy, String description) {}
 
     VolumeRemoval(CommandContext context, ClusterClient client) {
         this.context = context;
@@ -50,22 +50,27 @@ public final class VolumeRemoval {
             } else if (volume.copies().stream().anyMatch(copy -> !copy.driver().equals("local"))) {
                 context.printNotice("Keeping volume " + volume.name() + ", which belongs to a volume plugin");
             } else {
-                removal.add(volume.name(), volume.copies());
+                removal.add(volume, volume.copies());
             }
         }
         return removal;
     }
 
-    void add(String volume, List<VolumeState.Copy> copies) {
-        copies.forEach(copy -> entries.add(new Entry(volume, copy)));
+    void add(VolumeState volume, List<VolumeState.Copy> copies) {
+        var standby = volume.standbyCopy()
+                .map(copy -> ", and its standby on " + copy.hostname())
+                .orElse("");
+        for (var copy : copies) {
+            var description = VolumeRows.describe(volume.name(), copy) + (copy.isCurrent() ? standby : "");
+            entries.add(new Entry(volume.name(), copy, description));
+        }
     }
 
     /** Lists the copies and prompts for confirmation, if there are any. */
     public void confirm() throws CommandException {
         if (!entries.isEmpty()) {
-            var lines = entries.stream()
-                    .map(entry -> "  " + VolumeRows.describe(entry.volume(), entry.copy()))
-                    .toList();
+            var lines =
+                    entries.stream().map(entry -> "  " + entry.description()).toList();
             Confirmation.require(context, "This permanently deletes the data of:\n" + String.join("\n", lines));
         }
     }

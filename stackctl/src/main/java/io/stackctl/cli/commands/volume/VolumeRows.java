@@ -40,16 +40,20 @@ public final class VolumeRows {
             "Labels",
             "LABELS",
             "LastBackup",
-            "LAST BACKUP");
-
-    /** The layout with a LAST BACKUP column, for a cluster that backs up volumes. */
-    static final Layout WITH_BACKUPS =
-            new Layout(LAYOUT.table() + "\t{{.LastBackup}}", LAYOUT.quiet(), LAYOUT.raw(), LAYOUT.headers());
+            "LAST BACKUP",
+            "Standby",
+            "STANDBY");
 
     private static final List<String> STATUSES =
             List.of("current", "old", "incomplete", "moving", "receiving", "untracked");
 
     private VolumeRows() {}
+
+    /** The columns LAST BACKUP and STANDBY appear only in a cluster that uses those features. */
+    static Layout layout(boolean backups, boolean standbys) {
+        var table = LAYOUT.table() + (backups ? "\t{{.LastBackup}}" : "") + (standbys ? "\t{{.Standby}}" : "");
+        return new Layout(table, LAYOUT.quiet(), LAYOUT.raw(), LAYOUT.headers());
+    }
 
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "dangling", "driver", "label", "name", "node", "service", "stack", "status");
@@ -109,6 +113,11 @@ public final class VolumeRows {
                 .put("Services", String.join(",", services(volume, copy)))
                 .put("Stack", volume.stack())
                 .put("LastBackup", backupAge)
+                .put(
+                        "Standby",
+                        copy.isCurrent()
+                                ? volume.standby().map(StandbyRows::summary).orElse("")
+                                : "")
                 .put("Driver", copy.driver())
                 .put(
                         "Mountpoint",
@@ -119,6 +128,9 @@ public final class VolumeRows {
     }
 
     private static String status(VolumeState.Copy copy) {
+        if (copy.status().equals(VolumeCopies.STANDBY)) {
+            return copy.status();
+        }
         return copy.status()
                 + (!copy.responded() ? " (no response)" : copy.details().isEmpty() ? " (missing)" : "");
     }
@@ -134,12 +146,13 @@ public final class VolumeRows {
     }
 
     public static Value.Struct details(VolumeState volume) {
-        return new Fields()
+        var fields = new Fields()
                 .put("Name", Value.of(volume.name()))
                 .put("Stack", Value.of(volume.stack()))
                 .put("Services", Value.of(volume.services()))
-                .objects("Copies", copies(volume), VolumeRows::details)
-                .value();
+                .objects("Copies", copies(volume), VolumeRows::details);
+        volume.standby().ifPresent(standby -> fields.object("Standby", StandbyRows.details(standby)));
+        return fields.value();
     }
 
     /** The size is -1 if it is unknown, as in the Docker Engine API. */
@@ -175,6 +188,7 @@ public final class VolumeRows {
         copies(volume)
                 .forEach(copy ->
                         text.append(' ').append(describe(volume.name(), copy)).append('\n'));
+        volume.standby().map(StandbyRows::pretty).ifPresent(text::append);
         return text.toString();
     }
 }

@@ -92,7 +92,8 @@ class DashboardPageTest {
                     Optional.of(now.minus(Duration.ofHours(5))),
                     Optional.of(new BackupStatus.Failure(now, 1, "<b>disk full</b>"))));
             dashboard.deploy(
-                    "shop", "{services: {db: {image: 'app:1', volumes: ['data:/data']}}, volumes: {data: {}}}");
+                    "shop",
+                    "{services: {db: {image: 'app:1', volumes: ['data:/data']}}, volumes: {data: {x-standby: {lease: false}}}}");
             browse(dashboard, "backup", request -> {
                 throw new AssertionError(request);
             });

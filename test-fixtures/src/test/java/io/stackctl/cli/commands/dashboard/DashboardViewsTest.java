@@ -313,6 +313,19 @@ class DashboardViewsTest {
     }
 
     @Test
+    void aVolumeShowsTheStateOfItsStandby() throws IOException {
+        dashboard.deploy(
+                "shop",
+                "{services: {db: {image: 'app:1', volumes: ['data:/data'], deploy: {update_config: {monitor: 1ms}}}},"
+                        + " volumes: {data: {x-standby: {lease: false}}}}");
+
+        var standby = get("volumes").at("/volumes/0/standby");
+
+        assertThat(standby.path("state").asString()).isEqualTo("pending");
+        assertThat(standby.has("dataAt")).isFalse();
+    }
+
+    @Test
     void onlyTheFilesOfThePageAreServed() throws IOException {
         for (var file : List.of("preact.js", "preact-hooks.js", "views/stack.js")) {
             assertThat(open(file).getContentType()).as(file).startsWith("text/javascript");

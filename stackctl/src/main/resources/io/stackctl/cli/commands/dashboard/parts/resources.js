@@ -15,6 +15,12 @@ function Copy({ copy }) {
   return h('span', h(NodeLink, { id: copy.node, name: copy.hostname }), join(...remark) && h('span.tag', join(...remark)));
 }
 
+function Standby({ standby }) {
+  return h('span', { title: standby.error },
+    standby.node && [h(NodeLink, { id: standby.node, name: standby.hostname }), ', ', h(Time, { at: standby.dataAt })],
+    standby.state !== 'ready' && h('span.tag', standby.state));
+}
+
 const lastBackup = backup => (backup?.last ? h(Time, { at: backup.last }) : 'never');
 
 /** `belongs` selects the volumes to show. */
@@ -29,6 +35,7 @@ export function Volumes({ belongs }) {
       columns: [
         { title: 'Volume', kind: 'name', cell: volume => volume.name },
         { title: 'Stored on', cell: volume => (volume.copies.length ? commaSeparated(volume.copies.map(copy => h(Copy, { copy }))) : 'not created yet') },
+        volumes.some(volume => belongs(volume) && volume.standby) && { title: 'Standby', cell: ({ standby }) => standby && h(Standby, { standby }) },
         { title: 'Used by', cell: volume => serviceLinks(volume.services) },
         volumes.some(({ name }) => volumeBackup(name)) && { title: 'Last backup', cell: ({ name }) => lastBackup(volumeBackup(name)) },
       ].filter(Boolean),

@@ -41,6 +41,6 @@ export function NodeView({ id }) {
         ['ID', h('code', id)],
       ],
     })),
-    h(Volumes, { belongs: volume => volume.copies.some(copy => copy.node === id) }),
+    h(Volumes, { belongs: volume => volume.copies.some(copy => copy.node === id) || volume.standby?.node === id }),
     h(Events, { filter: { node: node.name } }));
 }

@@ -1,0 +1,89 @@
+package io.stackctl.cli.commands.node;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.VolumeClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.VolumeStandby;
+import io.stackctl.cli.client.state.VolumeState;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.transfer.TransferProgress;
+import io.stackctl.cluster.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The volumes that services use on a drained node. */
+final class DrainedVolumes {
+    /** As the target of a move, lets the leader choose. */
+    private static final String ANY_NODE = "";
+
+    private final CommandContext context;
+    private final ClusterClient client;
+    private final NodeId node;
+
+    DrainedVolumes(CommandContext context, ClusterClient client, NodeId node) {
+        this.context = context;
+        this.client = client;
+        this.node = node;
+    }
+
+    /** Lists the volumes that the cluster has yet to switch to their standbys; empty if there are none. */
+    String switching() throws ClusterException, InterruptedException {
+        var names = new ArrayList<String>();
+        for (var volume : onNode(List.of())) {
+            if (switchesByItself(volume)) {
+                var error = volume.standby().orElseThrow().error();
+                names.add(volume.name() + (error.isEmpty() ? "" : " (last error: " + error + ")"));
+            }
+        }
+        return String.join(", ", names);
+    }
+
+    /** Moves the other volumes, and continues after a failure. Returns whether all of them have moved. */
+    boolean moveOthers() throws ClusterException, InterruptedException {
+        boolean complete = true;
+        for (var volume : onNode(List.of())) {
+            // An earlier move takes the other volumes of its services along.
+            if (!switchesByItself(volume) && !onNode(List.of(volume.name())).isEmpty()) {
+                complete &= move(volume.name());
+            }
+        }
+        return complete;
+    }
+
+    private boolean move(String volume) throws InterruptedException {
+        var progress = new TransferProgress(context, false, 0);
+        try (progress) {
+            client.volumes()
+                    .move(volume, node.value(), ANY_NODE, false, new VolumeClient.WriteOptions(false, false), progress);
+            return true;
+        } catch (ClusterException failure) {
+            context.printNotice("error while moving " + volume + ": "
+                    + progress.withRecoveryHint(failure, volume).getMessage());
+            return false;
+        }
+    }
+
+    private static boolean switchesByItself(VolumeState volume) {
+        return volume.standby().filter(VolumeStandby::canSwitch).isPresent();
+    }
+
+    private List<VolumeState> onNode(List<String> names) throws ClusterException, InterruptedException {
+        try {
+            return client.volumes().list(names, false).volumes().stream()
+                    .filter(this::isUsedOnNode)
+                    .toList();
+        } catch (ClusterException failure) {
+            // Such a manager does not keep tasks with their volumes.
+            if (failure.reason() == ClusterException.Reason.UNSUPPORTED) {
+                return List.of();
+            }
+            throw failure;
+        }
+    }
+
+    private boolean isUsedOnNode(VolumeState volume) {
+        return !volume.services().isEmpty()
+                && volume.copies().stream()
+                        .anyMatch(copy -> copy.isCurrent() && copy.nodeId().equals(node.value()));
+    }
+}
