@@ -1,7 +1,6 @@
 # Traefik with certificates from Let's Encrypt. docs/https.md explains each step.
 #
 #   stackctl network create --driver overlay traefik-public
-#   stackctl node update --label-add traefik.certificates=true MANAGER
 #   DOMAIN=whoami.example.com EMAIL=you@example.com stackctl deploy -c samples/traefik/https.yml traefik
 
 version: "3.8"
@@ -30,9 +29,7 @@ services:
       - "443:443"
     deploy:
       placement:
-        constraints:
-          - node.role == manager                        # only managers list services
-          - node.labels.traefik.certificates == true    # the node that has the volume
+        constraints: [node.role == manager]     # only managers list services
 
   whoami:
     image: traefik/whoami:v1.11
@@ -49,6 +46,9 @@ services:
 
 volumes:
   certificates:
+    # Another manager takes over with the same certificates. Two instances do no harm, so there is no lease,
+    # which would stop Traefik whenever the managers lose quorum.
+    x-standby: {interval: 30s, failover: auto, wait: 10s, lease: false}
 
 networks:
   traefik-public:
