@@ -1,5 +1,7 @@
 package io.stackctl.benchmark;
 
+import io.stackctl.e2e.SiteOptions;
+import io.stackctl.e2e.SiteScenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +33,7 @@ final class Benchmark {
                 case "volumes" -> VolumeMeasurements.measure(table);
                 case "backups" -> BackupMeasurements.measure(table);
                 case "incremental" -> IncrementalMeasurements.measure(table, parts);
+                case "site" -> SiteScenario.run(SiteOptions.parse(parts), table::add);
                 default -> throw new IllegalArgumentException("no such benchmark: " + name);
             }
             // The sizes of the scale benchmark are its columns, so any selection is a complete table.

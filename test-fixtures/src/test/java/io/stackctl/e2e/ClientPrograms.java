@@ -1,5 +1,6 @@
 package io.stackctl.e2e;
 
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.Installers;
 import java.nio.file.Path;
 
@@ -25,6 +26,16 @@ final class ClientPrograms {
     /** Traefik 3. */
     static Path traefik() {
         return directory().resolve("bin/traefik");
+    }
+
+    /** Traefik needs no library, but it is position-independent, so it needs the dynamic loader that every program names. */
+    static String loader() {
+        return Commands.output("ldd", "/bin/sh").stream()
+                .map(String::strip)
+                .filter(line -> line.startsWith("/"))
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The value of {@code NODE_PATH} with which a script can {@code require("dockerode")}. */

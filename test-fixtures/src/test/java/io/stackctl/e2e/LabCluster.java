@@ -115,6 +115,13 @@ public final class LabCluster implements AutoCloseable {
         return members.get(number - 1);
     }
 
+    Member member(String name) {
+        return members.stream()
+                .filter(member -> member.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
     public List<Member> members() {
         return members;
     }
@@ -246,6 +253,13 @@ public final class LabCluster implements AutoCloseable {
             var wanted =
                     tasks(requested, stack).stream().filter(TaskLine::wanted).toList();
             return wanted.size() == count && wanted.stream().allMatch(TaskLine::running);
+        });
+    }
+
+    void awaitDown(Member requested, Member victim) {
+        Await.until(victim.name() + " is down", LIMIT, () -> {
+            var node = nodes(requested).get(victim.name());
+            return node != null && node.status().equals("Down");
         });
     }
 

@@ -8,16 +8,23 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 
-/** PostgreSQL's simple query protocol with trust authentication. Starting psql for each write would cost too much CPU. */
+/** PostgreSQL's simple query protocol. Starting psql for each write would cost too much CPU. */
 final class PostgresConnection {
     private static final int PROTOCOL_3 = 3 << 16;
     /** A row starts with the number of columns and the length of the first. */
     private static final int ROW_HEADER = 6;
 
+    private final ScramLogin scram;
     private final Socket socket;
     private final DataInputStream in;
 
+    /** For a server with trust authentication. */
     PostgresConnection(Socket socket) throws IOException {
+        this(socket, "");
+    }
+
+    PostgresConnection(Socket socket, String password) throws IOException {
+        this.scram = new ScramLogin(password);
         this.socket = socket;
         this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
         var user = "user\0postgres\0\0".getBytes(UTF_8);
@@ -47,6 +54,7 @@ final class PostgresConnection {
                 case 'D' ->
                     rows.append(new String(body, ROW_HEADER, body.length - ROW_HEADER, UTF_8))
                             .append('\n');
+                case 'R' -> socket.getOutputStream().write(scram.respond(body));
                 case 'E' -> throw new IOException(new String(body, UTF_8).replace('\0', ' '));
                 case 'Z' -> {
                     return rows.toString();

@@ -181,6 +181,21 @@ final class SoakCluster {
         awaitNodes();
     }
 
+    /** Runs the action while the member is down, and returns when the cluster has it back. */
+    void whilePoweredOff(Member member, Runnable action) {
+        undisturbedLeader = Optional.empty();
+        log.print("    powering off " + member.name());
+        without(member, () -> {
+            member.host().powerOff();
+            cluster.awaitDown(manager(), member);
+            action.run();
+            member.powerOn();
+            member.host().engine().awaitResponse();
+            member.awaitDaemon();
+        });
+        awaitNodes();
+    }
+
     private void awaitNodes() {
         Await.until("the managers are ready and reachable", LabCluster.LIMIT, () -> {
             var nodes = cluster.nodes(manager());

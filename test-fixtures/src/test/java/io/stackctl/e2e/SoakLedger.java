@@ -2,6 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -14,10 +15,12 @@ import java.util.Map;
 final class SoakLedger {
     private final Map<String, BitSet> acknowledged = new HashMap<>();
     private final Map<String, BitSet> discarded = new HashMap<>();
+    private final Map<Integer, Instant> times = new HashMap<>();
     private final BitSet verified = new BitSet();
 
     synchronized void acknowledge(String store, int record) {
         acknowledged.computeIfAbsent(store, _ -> new BitSet()).set(record);
+        times.put(record, Instant.now());
     }
 
     synchronized BitSet acknowledged(String store) {
@@ -46,6 +49,17 @@ final class SoakLedger {
             acknowledged.remove(store);
         }
         snapshot.forEach((path, records) -> acknowledged.put(volume + path, (BitSet) records.clone()));
+    }
+
+    /** Notes a failover, after which the volume may lack the records that were acknowledged in this period. */
+    synchronized void mayLose(String volume, Instant from, Instant until) {
+        var period = new BitSet();
+        times.forEach((record, time) -> period.set(record, time.isAfter(from) && time.isBefore(until)));
+        for (var store : stores(volume)) {
+            var kept = acknowledged(store);
+            kept.andNot(period);
+            acknowledged.put(store, kept);
+        }
     }
 
     /** Notes that the operator deleted the volume. */

@@ -4,12 +4,14 @@ import static io.stackctl.e2e.SoakStack.qualified;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.CliRun;
+import io.stackctl.e2e.SoakStack.Standby;
 import io.stackctl.fixtures.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,6 +37,7 @@ final class SoakOperator {
     private final Path directory;
     private final SoakStack stack;
     private final SoakProject project;
+    private final Function<String, CliRun> deployRole;
     private int images;
 
     /** {@code commands} is the number of commands, from the first, during which the leader can be lost. */
@@ -51,6 +55,7 @@ final class SoakOperator {
         project = new SoakProject(directory.resolve("project"), stack.image.reference());
         deploy();
         deployProject();
+        deployRole = lab.member(1).pipeline(directory, STACK);
         cluster.run(
                 "backup",
                 "repository",
@@ -72,7 +77,9 @@ final class SoakOperator {
                 new Step("nested-mount", 1, _ -> edit(() -> stack.nestedMount = !stack.nestedMount)),
                 new Step("external", 1, _ -> edit(() -> stack.external = !stack.external)),
                 new Step("project", 1, this::editProject),
-                new Step("canary", 2, this::canary),
+                new Step("canary", 2, random -> canary(random, () -> {})),
+                new Step("standby", 1, _ -> toggleStandby()),
+                new Step("failover", 2, this::failOver),
                 new Step("drain", 2, this::drain),
                 new Step("move", 1, this::move),
                 new Step("import", 4, this::exportAndImport),
@@ -187,12 +194,13 @@ final class SoakOperator {
         deployProject();
     }
 
-    private void canary(Random random) {
+    private void canary(Random random, Runnable meanwhile) {
         stack.release++;
         cluster.run(withFile("deploy", TIMEOUT, "--canary=1"));
         var canary = cluster.revision(STACK, "Revision");
         BooleanSupplier ended = () -> !cluster.revision(STACK, "Revision").equals(canary)
                 || !cluster.revision(STACK, "Result").equals("canary");
+        meanwhile.run();
         if (random.nextBoolean()) {
             cluster.runUnless(ended, "promote", TIMEOUT, STACK);
         } else {
@@ -205,10 +213,41 @@ final class SoakOperator {
         }
     }
 
+    private void toggleStandby() {
+        edit(() -> stack.standby = stack.standby == Standby.NONE ? Standby.MANUAL : Standby.NONE);
+    }
+
+    /** Only this step may lose writes, so failover is automatic only here. */
+    private void failOver(Random random) {
+        var volume = anyVolume(random);
+        boolean automatic = random.nextBoolean();
+        var failover = new SoakFailover(lab, cluster, ledger, Instant.now());
+        stack.standby = automatic ? Standby.AUTOMATIC : Standby.MANUAL;
+        var deployed = deployRole.apply(String.join(" ", withFile("deploy", TIMEOUT)));
+        assertThat(deployed.code()).as(deployed.all()).isZero();
+        if (random.nextBoolean()) {
+            canary(random, () -> failover.loseNodeOf(volume, automatic));
+        } else {
+            failover.loseNodeOf(volume, automatic);
+        }
+        stack.standby = Standby.MANUAL;
+        deploy();
+        removeReplacedVolumes();
+        failover.acceptAnnouncedLoss(SoakStack.DATABASE_VOLUME);
+        stack.volumes().forEach(failover::acceptAnnouncedLoss);
+    }
+
     private void drain(Random random) {
         var node = anyMember(random).name();
         // Code 6: tasks stay on the node with their volumes.
-        cluster.run(Set.of(0, 6), "node", "update", "--availability=drain", "--wait", node);
+        cluster.run(
+                Set.of(0, 6),
+                "node",
+                "update",
+                "--availability=drain",
+                "--wait",
+                "--move-volumes=" + random.nextBoolean(),
+                node);
         cluster.run("node", "update", "--availability=active", node);
     }
 
@@ -275,6 +314,10 @@ final class SoakOperator {
                     qualified(volume));
             before.forEach((name, records) -> ledger.replace(name, records, lastPossible));
         });
+        removeReplacedVolumes();
+    }
+
+    private void removeReplacedVolumes() {
         cluster.copies().stream()
                 .map(SoakCluster.Copy::volume)
                 .filter(name -> name.contains(".replaced-"))
@@ -325,10 +368,7 @@ final class SoakOperator {
         var withData = cluster.location(qualified(anyVolume(random))).orElseThrow();
         var other = anyMember(random).name();
         var node = random.nextBoolean() ? withData : other;
-        var member = lab.members().stream()
-                .filter(one -> one.name().equals(node))
-                .findFirst()
-                .orElseThrow();
+        var member = lab.member(node);
         var volumes = cluster.copies().stream()
                 .filter(copy -> copy.node().equals(node) && copy.status().equals("current"))
                 .map(SoakCluster.Copy::volume)

@@ -22,6 +22,19 @@ final class SoakStack {
     /** A version of the file-writing service's image. */
     record Image(String reference, int version) {}
 
+    /** The {@code x-standby} of the database and of the uploads. The other volumes are in the group of the uploads. */
+    enum Standby {
+        NONE(""),
+        MANUAL("x-standby: {interval: 10s}"),
+        AUTOMATIC("x-standby: {interval: 10s, failover: auto}");
+
+        private final String yaml;
+
+        Standby(String yaml) {
+            this.yaml = yaml;
+        }
+    }
+
     /** Counts the renames of the two services that store data. */
     int renames;
 
@@ -31,6 +44,7 @@ final class SoakStack {
     int release;
     Image image;
     String uploads = "uploads";
+    Standby standby = Standby.MANUAL;
     boolean external;
     boolean extraMount;
     boolean nestedMount;
@@ -103,7 +117,7 @@ final class SoakStack {
                     environment: {RELEASE: "%3$d"}
                     x-drain: 0s
                     deploy: {replicas: 2, update_config: {monitor: 1s}, rollback_config: {monitor: 1s}}
-                volumes: {pg: {}, %11$s}
+                volumes: {pg: {%12$s}, %11$s}
                 """.formatted(
                         renames,
                         SoakImages.POSTGRES,
@@ -117,10 +131,15 @@ final class SoakStack {
                         volumes().stream()
                                 .map(volume -> "'" + volume + ":" + stores().get(volume) + "'")
                                 .collect(Collectors.joining(", ")),
-                        volumes().stream().map(this::declaration).collect(Collectors.joining(", ")));
+                        volumes().stream().map(this::declaration).collect(Collectors.joining(", ")),
+                        standby.yaml);
     }
 
     private String declaration(String volume) {
-        return volume + (external ? ": {external: true, name: " + qualified(volume) + "}" : ": {}");
+        return "%s: {%s%s}"
+                .formatted(
+                        volume,
+                        external ? "external: true, name: " + qualified(volume) + ", " : "",
+                        volume.equals(uploads) ? standby.yaml : "");
     }
 }

@@ -49,11 +49,11 @@ class TraefikTest {
         entry = cluster.member(2).host().address();
         acme = AcmeServer.start(cluster.lab().fabric(), manager.host().directory(), entry);
         manager.good("network", "create", "--driver", "overlay", "traefik-public");
-        manager.good("node", "update", "--label-add", "traefik.certificates=true", manager.name());
 
         // Tests have no registry, so the program is mounted into a local image.
         var local = manager.write(
-                "local.yml", """
+                "local.yml",
+                """
                 version: "3.8"
                 services:
                   traefik:
@@ -62,7 +62,7 @@ class TraefikTest {
                     environment: {LEGO_CA_CERTIFICATES: /pebble.pem}
                     volumes: ["%s:/traefik:ro", "%s:/pebble.pem:ro", "%3$s:%3$s:ro"]
                   whoami:
-                """.formatted(ClientPrograms.traefik(), acme.certificate(), loader()) + BACKEND);
+                """.formatted(ClientPrograms.traefik(), acme.certificate(), ClientPrograms.loader()) + BACKEND);
         // Traefik orders a certificate within a second of its start and does not retry a failed challenge, so the route
         // is enabled only when the worker forwards port 80.
         var unrouted = manager.write("unrouted.yml", """
@@ -100,16 +100,6 @@ class TraefikTest {
                         .equals("301"));
         manager.good("service", "update", "--label-add", "traefik.enable=true", "traefik_whoami");
         awaitRoute(WHOAMI);
-    }
-
-    /** Traefik needs no library, but it is position-independent, so it needs the dynamic loader that every program names. */
-    private static String loader() {
-        return Commands.output("ldd", "/bin/sh").stream()
-                .map(String::strip)
-                .filter(line -> line.startsWith("/"))
-                .map(line -> line.substring(0, line.indexOf(' ')))
-                .findFirst()
-                .orElseThrow();
     }
 
     @AfterAll
@@ -212,7 +202,8 @@ class TraefikTest {
                 "--passphrase-file=" + manager.write("passphrase", passphrase),
                 "local",
                 repository.toString());
-        cluster.deployed(manager, "paused", """
+        cluster.deployed(
+                manager, "paused", """
 services:
   traefik:
     image: test/idle:1
@@ -230,7 +221,7 @@ services:
     stop_grace_period: 1s
     deploy: *manager
 volumes: {data: {}}
-""".formatted(ClientPrograms.traefik(), loader(), TestImages.BOX));
+""".formatted(ClientPrograms.traefik(), ClientPrograms.loader(), TestImages.BOX));
         var request = curl("app.example.com", 8081) + " -w '%{http_code}' http://app.example.com:8081/";
         Await.until(
                 "the site responds", LabCluster.LIMIT, () -> outside(request).equals(OK));
