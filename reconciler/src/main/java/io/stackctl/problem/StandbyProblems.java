@@ -43,7 +43,8 @@ final class StandbyProblems {
             found.addUnresolved(ProblemKind.STANDBY, group.name());
         } else if (group.source().filter(this::isLost).isPresent()) {
             checkLostSource(group);
-        } else {
+        } else if (state.nodes().size() > 1) {
+            // On a single node, the plan's warning is enough, so that one file suits development and production.
             checkCopy(group);
         }
     }

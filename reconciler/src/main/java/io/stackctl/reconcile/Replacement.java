@@ -45,6 +45,8 @@ final class Replacement {
         // volume takes over that copy when the new task starts, so the old task must have stopped writing.
         boolean startFirst = order == Rollout.Order.START_FIRST
                 && keepsOld
+                // No task starts beside a leased one, even if the update removes the lease.
+                && draft.spec(old.orElseThrow()).pace().lease().isEmpty()
                 && !ArchiveConfigs.mountsVolumeOverWritableCopy(
                         draft.spec(service).container(),
                         draft.spec(old.orElseThrow()).container());

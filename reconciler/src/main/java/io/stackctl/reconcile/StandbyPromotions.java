@@ -11,6 +11,7 @@ import io.stackctl.standby.PromotionRules;
 import io.stackctl.standby.StandbyGroup;
 import io.stackctl.standby.StandbyGroups;
 import io.stackctl.standby.StandbyTargets;
+import io.stackctl.storage.SharedStorage;
 import io.stackctl.volume.VolumeReasons;
 import java.time.Instant;
 import java.util.Collections;
@@ -103,6 +104,13 @@ final class StandbyPromotions implements Stage {
         ClusterState state = draft.state();
         if (draft.isLost(Optional.of(promotion.to()))) {
             return Optional.of("node " + VolumeReasons.name(state, promotion.to()) + " was lost during the promotion");
+        }
+        var sharedStorage = new SharedStorage(state);
+        for (LocalVolume volume : promotion.volumes()) {
+            if (sharedStorage.nodesReporting(volume.name()).contains(promotion.to())) {
+                return Optional.of("volume " + volume.name() + " is shared storage on node "
+                        + VolumeReasons.name(state, promotion.to()));
+            }
         }
         if (promotion.stored().automatic() && !draft.isLost(Optional.of(promotion.from()))) {
             return Optional.of(

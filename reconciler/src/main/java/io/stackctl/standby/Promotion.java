@@ -5,11 +5,11 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.spec.Lease;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.TasksBySpec;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The replacement of volumes with their standby copy. It is stored as a transfer, which stops their tasks and places no
@@ -75,15 +74,8 @@ public record Promotion(List<LocalVolume> volumes) {
 
     /** The tasks that have not ended and mount a volume on either node, whichever service or spec version they have. */
     public List<Task> tasks(ClusterState state) {
-        var services = new TreeSet<ServiceId>();
-        state.specs().forEach((key, spec) -> {
-            if (VolumeMount.any(spec)) {
-                services.add(key.service());
-            }
-        });
         List<Optional<NodeId>> nodes = List.of(Optional.of(from()), Optional.of(to()));
-        return services.stream()
-                .flatMap(service -> state.tasks().of(service).values())
+        return TasksBySpec.matching(state, VolumeMount::any)
                 .filter(task -> task.alive()
                         && nodes.contains(task.node())
                         && !mounts(state, task).isEmpty())

@@ -75,7 +75,10 @@ public record StandbyGroup(String name, StandbyPolicy policy, List<GroupMember> 
 
     /** The earliest time for the step, given its last failure. */
     public Instant retryAt(StandbyState.Step step) {
-        return standby().failureOf(step).map(StandbyLimits::retryAt).orElse(Instant.MIN);
+        return standby()
+                .failureDelaying(step)
+                .map(failure -> StandbyLimits.retryAt(step, failure))
+                .orElse(Instant.MIN);
     }
 
     /** A writer from a stack that has not asked for a standby. One stack cannot accept the loss of another's writes. */

@@ -22,8 +22,9 @@ public final class StandbyLimits {
 
     private StandbyLimits() {}
 
-    static Instant retryAt(StandbyState.Failure failure) {
-        int limit = failure.step() == StandbyState.Step.SWITCHOVER ? MAX_SWITCHOVER_DOUBLINGS : MAX_DOUBLINGS;
+    static Instant retryAt(StandbyState.Step step, StandbyState.Failure failure) {
+        boolean repeatsSwitchover = step == StandbyState.Step.SWITCHOVER && failure.step() == step;
+        int limit = repeatsSwitchover ? MAX_SWITCHOVER_DOUBLINGS : MAX_DOUBLINGS;
         return failure.at().plus(FIRST_RETRY_DELAY.multipliedBy(1L << Math.clamp(failure.count() - 1L, 0, limit)));
     }
 }

@@ -87,7 +87,8 @@ public final class StandbyOperations {
     }
 
     static StandbyState failed(StandbyState standby, Step step, NodeId node, String error, Instant now) {
-        int count = standby.failureOf(step).map(StandbyState.Failure::count).orElse(0) + 1;
+        int count =
+                standby.failureDelaying(step).map(StandbyState.Failure::count).orElse(0) + 1;
         var failure = new StandbyState.Failure(step, node.value(), now, count, summary(error));
         return standby.withAttempt(Optional.empty()).withFailure(Optional.of(failure));
     }

@@ -97,11 +97,18 @@ public final class StandbyWork {
         for (LocalVolume volume : state.volumes()) {
             StandbyState standby = volume.standby().orElse(StandbyState.EMPTY);
             if (standby.hasCopyOn(node.value())
+                    || mayHaveNoOtherCopy(state, volume)
                     || standby.attempt().map(StandbyState.Attempt::node).equals(id)
                     || standby.failure().map(StandbyState.Failure::node).equals(id)) {
                 names.add(volume.name());
             }
         }
         return names;
+    }
+
+    /** After a cluster restore, the record may be too old to name the node that has the standby. */
+    private static boolean mayHaveNoOtherCopy(ClusterState state, LocalVolume volume) {
+        return volume.standby().isPresent()
+                && (!volume.restores().isEmpty() || volume.nodes().stream().noneMatch(state.nodes()::contains));
     }
 }

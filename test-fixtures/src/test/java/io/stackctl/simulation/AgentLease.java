@@ -35,6 +35,15 @@ final class AgentLease {
         beat();
     }
 
+    /** Starts the leases of a node that is disconnected while there are no other faults. */
+    void beforeCut() {
+        if (calm()
+                && agent.up()
+                && agent.containers.values().stream().anyMatch(container -> container.lease.isPresent())) {
+            begin();
+        }
+    }
+
     private void beat() {
         if (beats) {
             return;

@@ -25,6 +25,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.SharedStorage;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeUsers;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +52,7 @@ final class DataLedger implements Invariant {
     /** Where a path of a container leads: a file in one copy of a volume. */
     private record Location(String volume, int dataSet, String file) {}
 
-    private record Entry(int number, String service, SpecKey writer, String path, Location location) {}
+    private record Entry(int number, String service, SpecKey writer, String path, Location location, Instant at) {}
 
     /** A test clears this to simulate a planner that names no loss. */
     boolean readsAnnouncements = true;
@@ -125,6 +126,19 @@ final class DataLedger implements Invariant {
         }
     }
 
+    /** A standby lacks the records after {@code copiedAt}. The cluster has promised those up to {@code announced}. */
+    void failedOver(String volume, Instant copiedAt, Instant announced) {
+        Violation.unless(
+                !announced.isAfter(copiedAt),
+                "the standby of %s is from %s, but was announced as %s",
+                volume,
+                copiedAt,
+                announced);
+        entries.values()
+                .forEach(written -> written.removeIf(entry ->
+                        entry.location().volume().equals(volume) && entry.at().isAfter(copiedAt)));
+    }
+
     /** Docker's CLI has no plan, and removes services without asking the cluster what that means. */
     void deployedWithDocker(StackFile file) {
         unplannedStacks.add(file.stack());
@@ -176,7 +190,7 @@ final class DataLedger implements Invariant {
                         found);
             }
         }
-        write(task.get(), spec, node, visible);
+        write(task.get(), spec, node, world.now, visible);
         entries.put(replica, visible);
     }
 
@@ -243,14 +257,14 @@ final class DataLedger implements Invariant {
     }
 
     /** One record in each mount, and one in the directory that a nested mount may later cover. */
-    private void write(Task task, ServiceSpec spec, NodeId node, List<Entry> written) {
+    private void write(Task task, ServiceSpec spec, NodeId node, Instant now, List<Entry> written) {
         for (var mount : DataStays.volumes(spec).toList()) {
             for (var path : List.of(mount.target() + "/file", mount.target() + ServiceFile.NESTED + "/file")) {
                 boolean known = written.stream().anyMatch(entry -> entry.path().equals(path));
                 if (!known && !mount.readOnly()) {
                     locate(spec, task.slot(), node, path)
                             .ifPresent(location ->
-                                    written.add(new Entry(++records, spec.name(), task.spec(), path, location)));
+                                    written.add(new Entry(++records, spec.name(), task.spec(), path, location, now)));
                 }
             }
         }

@@ -38,6 +38,8 @@ final class DataStays implements Invariant {
     /** The node of each volume that had data before the cluster knew it, until a task is placed with it. */
     private final Map<String, NodeId> preexisting = new TreeMap<>();
 
+    private final Map<String, Integer> restores = new TreeMap<>();
+
     private boolean failover;
     private boolean everFailedOver;
     private int dataSets;
@@ -86,6 +88,7 @@ final class DataStays implements Invariant {
 
     /** A backup of that data set was swapped in. It must be the replica's own, unless the operator has given data up. */
     void restored(String volume, NodeId from, NodeId to, int dataSet) {
+        restores.merge(volume, 1, Integer::sum);
         preexisting.remove(volume);
         if (wasGivenUp(volume)) {
             used(volume).clear();
@@ -171,6 +174,11 @@ final class DataStays implements Invariant {
     /** Whether tasks may have left a copy of the volume behind on the operator's request. */
     boolean wasGivenUp(String volume) {
         return everFailedOver || partlyKnown.contains(volume);
+    }
+
+    /** How often the volume has been set back to earlier data. */
+    int restores(String volume) {
+        return restores.getOrDefault(volume, 0);
     }
 
     /** The number of the data set in the node's copy of the volume. */

@@ -128,6 +128,7 @@ final class FaultInjector {
             return;
         }
         world.coverage.hit(Fault.NODE_LOST);
+        agent.lease.beforeCut();
         agent.cut();
         missed(node, agent);
         world.after(world.between(1_000, 40_000), () -> comeBack(node, agent, world.chance(0.3)));
@@ -139,6 +140,7 @@ final class FaultInjector {
         if (agent == null || !agent.up()) {
             return false;
         }
+        agent.lease.beforeCut();
         agent.cut();
         state(agent.node(), Node.State.DOWN);
         world.at(end, () -> comeBack(agent.node(), agent, false));
@@ -161,6 +163,7 @@ final class FaultInjector {
             return;
         }
         world.coverage.hit(Fault.DAEMON_KILLED);
+        agent.lease.beforeCut();
         agent.daemonDies();
         missed(node, agent);
         world.after(world.between(500, 8_000), () -> {
@@ -284,6 +287,7 @@ final class FaultInjector {
         world.coverage.hit(Fault.NODE_REMOVED);
         var node = anyNode();
         var agent = Objects.requireNonNull(world.agents.remove(node.id()));
+        agent.lease.beforeCut();
         agent.leave();
         world.gone.add(agent);
         world.leader.request(new Change.RemoveNode(node.id()));

@@ -41,6 +41,9 @@ final class Leader {
     /** What the reconciler is shown of the state. A test plants a bug by hiding something. */
     UnaryOperator<ClusterState> sees = UnaryOperator.identity();
 
+    /** Increases with each new leader. */
+    int term;
+
     private final World world;
     private final Optional<PlantedBug> bug;
     private final boolean looksTwice;
@@ -148,6 +151,7 @@ final class Leader {
         applied.clear();
         received.clear();
         since = world.now;
+        term++;
         lag.ifPresent(_ -> watchLag());
         memo = new Memo(tasksPerTick);
         update = true;

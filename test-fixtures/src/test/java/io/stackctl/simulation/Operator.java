@@ -21,6 +21,8 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.standby.rules.StandbyConflicts;
 import io.stackctl.view.StackPhase;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +43,7 @@ final class Operator {
     private final VolumeCommands volumes;
     final DataLedger ledger;
     final BackupCommands backups;
+    final StandbyCopies standbys;
     private final OneWriter writers = new OneWriter();
     private final ProjectOrderKept order = new ProjectOrderKept();
     private final Map<String, StackModel> models = new TreeMap<>();
@@ -55,7 +58,8 @@ final class Operator {
         volumes = new VolumeCommands(world);
         ledger = new DataLedger(volumes.model);
         backups = new BackupCommands(world, volumes.model);
-        world.invariants.addAll(List.of(ledger, backups, writers, order));
+        standbys = new StandbyCopies(world, volumes.model, ledger);
+        world.invariants.addAll(List.of(ledger, backups, standbys, writers, order));
         for (var stack : OperatorScript.STACKS) {
             var model = new StackModel(world, stack);
             models.put(stack, model);
@@ -120,6 +124,8 @@ final class Operator {
             case OperatorCommand.MoveVolume move -> volumes.move(move);
             case OperatorCommand.Backup(var stack) -> backups.backUp(stack);
             case OperatorCommand.Restore restore -> backups.restore(restore);
+            case OperatorCommand.PromoteVolume(var volume, var force) -> standbys.promote(volume, force);
+            case OperatorCommand.VolumeNodeDown down -> volumes.takeDown(down);
             case OperatorCommand.ForgetVolume(var volume) -> volumes.forget(volume);
             case OperatorCommand.CreateVolume(var volume, int node) -> volumes.create(volume, node);
             case OperatorCommand.CreateSharedNamesake(var volume) -> volumes.createSharedNamesake(volume);
@@ -219,12 +225,18 @@ final class Operator {
 
     private boolean scale(String stack, Service live, int replicas) {
         var spec = world.leader.withPendingRequests().spec(live);
-        if (!(spec.mode() instanceof Mode.Replicated)) {
+        if (!(spec.mode() instanceof Mode.Replicated)
+                || conflictsWithStandby(spec.withMode(new Mode.Replicated(replicas)))) {
             return false;
         }
         var done = handlers.query(handlers.dockerUpdate(live, spec.withMode(new Mode.Replicated(replicas))));
         done.ifPresent(_ -> model(stack).scaled(live, replicas, !spec.mode().equals(new Mode.Replicated(replicas))));
         return done.isPresent();
+    }
+
+    /** A manager rejects such a spec when it decodes the request. */
+    private static boolean conflictsWithStandby(ServiceSpec spec) {
+        return !StandbyConflicts.of(List.of(spec), List.of()).isEmpty();
     }
 
     private boolean update(OperatorCommand.Update update, Service live) {

@@ -94,6 +94,11 @@ sealed interface OperatorCommand {
     /** {@code node}: negative to let the cluster choose. {@code interrupted}: the leader is lost after the first swap. */
     record Restore(String target, int node, boolean interrupted) implements OperatorCommand {}
 
+    record PromoteVolume(String volume, boolean force) implements OperatorCommand {}
+
+    /** Like {@link NodeDown}, for the node that has the volume or, with {@code standby}, its standby. */
+    record VolumeNodeDown(String volume, boolean standby, int seconds) implements OperatorCommand {}
+
     record ForgetVolume(String volume) implements OperatorCommand {}
 
     /** Creates a volume with data on one node, outside the cluster. */

@@ -15,6 +15,7 @@ import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.standby.Promotion;
 import io.stackctl.view.StackPhase;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +70,7 @@ final class OperatorScenario {
     /** Throws a {@link Violation} if an invariant fails. */
     static World run(long seed, List<OperatorCommand> script, Coverage coverage) {
         var scenario = new OperatorScenario(seed, coverage);
-        scenario.begin(1 + scenario.world.random.nextInt(3));
+        scenario.begin(StandbyScript.appliesTo(seed) ? 3 : 1 + scenario.world.random.nextInt(3));
         script.forEach(scenario.operator::run);
         scenario.finish();
         return scenario.world;
@@ -163,6 +164,7 @@ final class OperatorScenario {
 
     private boolean busy(Instant since) {
         return !world.weather.equals(FaultRates.FINE)
+                || world.state.volumes().values().anyMatch(Promotion::isInProgress)
                 || world.agents.values().stream().anyMatch(agent -> !agent.up())
                 || world.state
                         .stacks()

@@ -54,6 +54,8 @@ final class OperatorScript {
     /** Draws retries, late crashes and missing nodes, for the same reason. */
     private final SplittableRandom pipeline;
 
+    private final Optional<StandbyScript> standbys;
+
     private final Map<String, StackFile> files = new TreeMap<>();
     private final List<OperatorCommand> script = new ArrayList<>();
     private final boolean twoStacks;
@@ -64,7 +66,8 @@ final class OperatorScript {
     private OperatorScript(long seed) {
         random = new SplittableRandom(seed * 47 + 19);
         storage = new SplittableRandom(seed * 53 + 7);
-        volumes = storage.nextInt(3) == 0;
+        standbys = StandbyScript.appliesTo(seed) ? Optional.of(new StandbyScript(seed)) : Optional.empty();
+        volumes = storage.nextInt(3) == 0 || standbys.isPresent();
         project = new SplittableRandom(seed * 59 + 11);
         binds = project.nextInt(3) == 0;
         sharing = new SplittableRandom(seed * 61 + 13);
@@ -107,6 +110,7 @@ final class OperatorScript {
                 script.add(missingNode());
             }
             script.add(command);
+            standbys.ifPresent(events -> script.addAll(events.commands()));
             if (volumes && storage.nextInt(3) == 0) {
                 script.add(new OperatorCommand.Wait(storage.nextInt(7_000)));
                 script.add(volumeCommand(stack));
@@ -266,6 +270,7 @@ final class OperatorScript {
         }
         int password = before == null ? 0 : before.password() + (oneIn(6) ? 1 : 0);
         var file = new StackFile(stack, services, password, (before != null && before.internal()) != oneIn(30));
+        standbys.ifPresent(edits -> edits.edit(file));
         files.put(stack, file);
         return file;
     }

@@ -52,6 +52,9 @@ class OperatorTest {
                             "record read",
                             "record read after a rename",
                             "loss announced",
+                            "automatic failover",
+                            "manual failover",
+                            "switchover",
                             "service skipped",
                             "plan compared");
         }

@@ -1,12 +1,16 @@
 package io.stackctl.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Pace;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.standby.StandbyPolicy;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -77,6 +81,21 @@ class PlantedVolumeBugTest {
                 .isTrue();
     }
 
+    @Test
+    void aFailoverThatDoesNotWaitForTheLeaseIsFound() {
+        var steps = new ReleaseSteps(OperatorScenario.ofNodes(3));
+        steps.deploy("db good:1 replicas=1 volume=data standby=failover=auto;wait=0s");
+        steps.world.leader.sees = state -> withSpecs(state, spec -> {
+            var labels = new TreeMap<>(spec.labels());
+            labels.put(StandbyPolicy.LABEL + "/data", "failover=auto;wait=0s;lease=false");
+            return spec.withLabels(labels)
+                    .withPace(new Pace(spec.pace().drain(), spec.pace().progressDeadline()));
+        });
+        steps.accepted(new OperatorCommand.VolumeNodeDown("a_data", false, 60));
+
+        assertThatThrownBy(steps.scenario::comesToRest).hasMessageContaining("still writes the old copy");
+    }
+
     private static ClusterState withSpecs(ClusterState state, UnaryOperator<ServiceSpec> change) {
         return state.with(state.specs()
                 .keys()
@@ -93,16 +112,19 @@ class PlantedVolumeBugTest {
     }
 
     private static boolean isFound(Class<? extends Invariant> finder, String message, Consumer<OperatorScenario> bug) {
-        return LongStream.range(0, SEEDS).anyMatch(seed -> {
-            var scenario = OperatorScenario.ofNodes(3);
-            scenario.world.invariants.removeIf(invariant -> !finder.isInstance(invariant));
-            bug.accept(scenario);
-            try {
-                OperatorScript.of(seed).forEach(scenario.operator::run);
-                return false;
-            } catch (Violation violation) {
-                return String.valueOf(violation.getMessage()).contains(message);
-            }
-        });
+        // A manager refuses a standby at the log format that one of the bugs sets.
+        return LongStream.range(0, SEEDS)
+                .filter(seed -> !StandbyScript.appliesTo(seed))
+                .anyMatch(seed -> {
+                    var scenario = OperatorScenario.ofNodes(3);
+                    scenario.world.invariants.removeIf(invariant -> !finder.isInstance(invariant));
+                    bug.accept(scenario);
+                    try {
+                        OperatorScript.of(seed).forEach(scenario.operator::run);
+                        return false;
+                    } catch (Violation violation) {
+                        return String.valueOf(violation.getMessage()).contains(message);
+                    }
+                });
     }
 }

@@ -54,6 +54,8 @@ final class ReleaseSteps {
             case "volume" -> service.volumes.add(option[1]);
             case "external" -> service.external.add(option[1]);
             case "read-only" -> service.readOnly = true;
+            case "standby" -> service.standby = option[1];
+            case "anonymous" -> service.anonymous = true;
             case "project" -> service.project = true;
             case "node" -> service.node = option[1];
             case "start-first" -> service.startFirst = true;

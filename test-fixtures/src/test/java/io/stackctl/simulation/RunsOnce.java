@@ -8,6 +8,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeOperations;
 import java.time.Instant;
 import java.util.HashMap;
@@ -36,6 +37,14 @@ final class RunsOnce implements Invariant {
             } else if (change instanceof Change.PutVolume(var volume)
                     && !volume.restores().isEmpty()) {
                 VolumeOperations.tasks(world.state, volume.name(), volume::awaitsRestore)
+                        .forEach(task -> requested.put(task.service(), world.now));
+            } else if (change instanceof Change.PutVolume(var volume)
+                    && volume.standby().isPresent()
+                    && volume.transfer().isPresent()) {
+                // x-standby asks for the service to continue with its data. Jobs and runs are still not repeated.
+                VolumeOperations.tasks(
+                                world.state, volume.name(), volume.transfer().get()::involves)
+                        .filter(task -> !VolumeMount.isOneOff(world.state.spec(task.spec())))
                         .forEach(task -> requested.put(task.service(), world.now));
             }
         }

@@ -21,6 +21,7 @@ import io.stackctl.spec.archive.Manifest;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.project.SharedNamespaces;
+import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.wire.ArchiveCodec;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -113,6 +114,9 @@ final class ServiceFile {
     /** The service whose PID namespace it joins; empty for none. */
     String joins = "";
 
+    /** The label with the standby policy of the volume named {@code data}; empty for none. */
+    String standby = "";
+
     ServiceFile copy() {
         var copy = new ServiceFile();
         copy.kind = kind;
@@ -141,6 +145,7 @@ final class ServiceFile {
         copy.upload = upload;
         copy.peers = new TreeSet<>(peers);
         copy.joins = joins;
+        copy.standby = standby;
         return copy;
     }
 
@@ -273,6 +278,11 @@ final class ServiceFile {
 
     private ServiceSpec labeled(ServiceSpec spec, String stack) {
         var labels = new TreeMap<>(Map.of(Namespace.LABEL, stack));
+        for (String mount : volumes) {
+            if (!standby.isEmpty() && volume(mount).equals("data")) {
+                labels.put(StandbyPolicy.LABEL + target(mount), standby);
+            }
+        }
         if (restartsWith && !dependsOn.isEmpty()) {
             labels.put(ProjectLifecycle.RESTART_WITH_LABEL, dependsOn);
         }
@@ -330,6 +340,7 @@ final class ServiceFile {
                 + volumes.stream().map(" volume="::concat).collect(Collectors.joining())
                 + external.stream().map(" external="::concat).collect(Collectors.joining())
                 + (formerName.isEmpty() ? "" : " was=" + formerName)
+                + (standby.isEmpty() ? "" : " standby=" + standby)
                 + (anonymous ? " anonymous" : "")
                 + (readOnly ? " read-only" : "") + (upload == 0 ? "" : " upload=" + upload)
                 + (project ? " project" : "") + (node.isEmpty() ? "" : " node=" + node)

@@ -9,6 +9,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.spec.standby.rules.StandbyLeases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ record StackFile(String stack, SortedMap<String, ServiceFile> services, int pass
                 externals ? List.of(ServiceFile.EXTERNAL_NETWORK) : List.of(),
                 externals ? List.of(ServiceFile.EXTERNAL_SECRET) : List.of(),
                 externals ? List.of(ServiceFile.EXTERNAL_CONFIG) : List.of());
-        return hasLifecycle() ? ProjectLifecycle.withLifecycleLabel(spec) : spec;
+        return StandbyLeases.apply(hasLifecycle() ? ProjectLifecycle.withLifecycleLabel(spec) : spec);
     }
 
     boolean hasLifecycle() {

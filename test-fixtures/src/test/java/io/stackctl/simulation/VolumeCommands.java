@@ -3,11 +3,13 @@ package io.stackctl.simulation;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.standby.StandbyStatus;
 import io.stackctl.volume.VolumeAdoption;
 import io.stackctl.volume.VolumeCondition;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Runs the {@code volume} commands against the simulated cluster, and tells {@link DataStays} what they did. */
@@ -60,6 +62,17 @@ final class VolumeCommands {
         var agent = location(volume).map(node -> world.agents.get(node));
         agent.ifPresent(found -> found.volumes.lost.put(volume, VolumeCondition.MISSING));
         return agent.isPresent();
+    }
+
+    boolean takeDown(OperatorCommand.VolumeNodeDown down) {
+        Optional<NodeId> node = down.standby()
+                ? Optional.ofNullable(StandbyStatus.all(world.state, world.now).get(down.volume()))
+                        .flatMap(StandbyStatus::node)
+                : location(down.volume());
+        int index = node.map(List.copyOf(world.agents.keySet())::indexOf).orElse(-1);
+        return index >= 0
+                && FaultInjector.ofFaults(world, world.now.plusSeconds(down.seconds()))
+                        .takeDown(index);
     }
 
     private boolean isLost(String volume, NodeId node) {

@@ -25,14 +25,14 @@ public record StandbyState(
     /** The copy that is being made. No other may be recorded. */
     public record Attempt(String id, String node, Instant startedAt) {}
 
-    /** The kinds of work that can fail. Each is retried independently. */
+    /** The kinds of work that can fail. */
     public enum Step {
         COPY,
         SWITCHOVER,
         PROMOTION
     }
 
-    /** {@code count} is the number of consecutive failures of the step. */
+    /** {@code count} is the number of consecutive failures. */
     public record Failure(Step step, String node, Instant at, int count, String error) {}
 
     /**
@@ -68,6 +68,11 @@ public record StandbyState(
 
     public Optional<Failure> failureOf(Step step) {
         return failure.filter(last -> last.step() == step);
+    }
+
+    /** Copies and switchovers share one backoff, or their failures would reset each other's. Neither delays a promotion. */
+    public Optional<Failure> failureDelaying(Step step) {
+        return failure.filter(last -> (last.step() == Step.PROMOTION) == (step == Step.PROMOTION));
     }
 
     public boolean hasCopyOn(String node) {

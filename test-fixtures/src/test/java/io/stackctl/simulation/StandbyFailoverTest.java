@@ -1,0 +1,410 @@
+package io.stackctl.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import io.stackctl.event.ClusterEvents;
+import io.stackctl.plan.Planned;
+import io.stackctl.problem.Problem;
+import io.stackctl.problem.ProblemKind;
+import io.stackctl.problem.Problems;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.standby.StandbyStatus;
+import io.stackctl.standby.StandbyText;
+import io.stackctl.standby.StandbyWork;
+import io.stackctl.volume.VolumeOperations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Standbys on three nodes, in simulated time. {@link StandbyCopies} and {@link DataStays} check every step as well. */
+class StandbyFailoverTest {
+    private static final String DATA = "a_data";
+    private static final String PLAIN = "db good:1 replicas=1 volume=data";
+    private static final String MANUAL = PLAIN + " standby=interval=10s";
+    private static final String AUTO = MANUAL + ";failover=auto";
+
+    private ReleaseSteps steps = new ReleaseSteps(OperatorScenario.ofNodes(3));
+
+    @AfterEach
+    void rmLeavesNothing() {
+        steps.scenario.finish();
+    }
+
+    @Test
+    void aGroupSurvivesTheLossOfItsNodeAgainAndAgain() {
+        steps.deploy(AUTO + " project anonymous with=web", "web good:2 volume=logs project with=db");
+        assertThat(status().group()).hasSize(3);
+
+        for (int round = 0; round < 4; round++) {
+            NodeId old = home();
+            NodeId standby = status().node().orElseThrow();
+            loseSource(50);
+            pass(45);
+            assertThat(running()).hasSize(3).containsOnly(standby);
+            steps.scenario.comesToRest();
+            assertThat(volume().copies()).containsEntry(old, LocalVolume.Copy.RETIRED);
+            assertThat(running()).containsOnly(standby);
+            assertThat(status().state()).isEqualTo(StandbyStatus.State.READY);
+        }
+    }
+
+    @Test
+    void thePlanTheEventAndTheProblemNameTheLoss() {
+        var planned = (Planned.Accepted)
+                steps.scenario.operator.handlers.preview(ReleaseSteps.deploy(ReleaseSteps.file("a", AUTO), 0));
+        assertThat(planned.plan().warnings())
+                .singleElement()
+                .asString()
+                .contains("every 10s", "writes since the last copy are lost");
+        steps.deploy(AUTO);
+        loseSource(60);
+        pass(5);
+        ClusterState before = state();
+        String time = StandbyText.time(status().dataAt().orElseThrow());
+        pass(40);
+
+        List<Change> changes = List.of(new Change.PutVolume(volume()));
+        assertThat(ClusterEvents.of(before, state(), steps.world.now, changes))
+                .singleElement()
+                .satisfies(event -> {
+                    assertThat(event.action() + " " + event.service()).isEqualTo("failover a_db");
+                    assertThat(event.message()).contains(time);
+                });
+        assertThat(ClusterEvents.of(state(), state(), steps.world.now, changes)).isEmpty();
+        assertThat(problems(ProblemKind.VOLUME_FAILOVER)).contains(time);
+    }
+
+    @Test
+    void aNodeThatReturnsWithinTheWaitKeepsItsVolume() {
+        steps.deploy(AUTO + ";wait=120s");
+        NodeId home = home();
+        loseSource(110);
+        pass(140);
+
+        assertThat(running()).containsExactly(home);
+    }
+
+    @Test
+    void withoutALeaseOnlyTheWaitDelaysTheFailover() {
+        steps.deploy(AUTO + ";wait=5s;lease=false start-first");
+        NodeId standby = status().node().orElseThrow();
+        loseSource(30);
+        pass(15);
+
+        assertThat(running()).containsExactly(standby);
+    }
+
+    @Test
+    void aManualStandbyWaitsForTheCommandEvenWhereOtherVolumesFailOverEmpty() {
+        steps.accepted(new OperatorCommand.VolumeFailover(true));
+        steps.deploy(MANUAL);
+        assertThat(refusedPromotion()).contains("loses no writes");
+        NodeId standby = status().node().orElseThrow();
+        loseSource(90);
+        pass(60);
+        assertThat(running()).isEmpty();
+
+        promote(false);
+        assertThat(running()).containsExactly(standby);
+    }
+
+    @Test
+    void aStaleCopyIsAProblemAndIsPromotedOnlyOnRequest() {
+        steps.deploy(AUTO + ";max_age=30s");
+        copies().broken.addAll(steps.world.agents.keySet());
+        pass(40);
+        assertThat(problems(ProblemKind.STANDBY)).contains("stale standby", "simulated failure");
+        loseSource(90);
+        pass(60);
+        assertThat(running()).isEmpty();
+        assertThat(problems(ProblemKind.STANDBY)).contains("older than max_age");
+
+        promote(false);
+        assertThat(running()).hasSize(1);
+    }
+
+    @Test
+    void aTargetThatKeepsFailingIsReplaced() {
+        steps.deploy(AUTO);
+        NodeId first = status().node().orElseThrow();
+        copies().broken.add(first);
+        pass(110);
+
+        assertThat(status().node().orElseThrow()).isNotEqualTo(first);
+        assertThat(StandbyWork.retainedOn(state(), first)).isEmpty();
+    }
+
+    @Test
+    void constraintsThatAllowOneNodeAreAProblem() {
+        steps.deploy(AUTO + " node=n1");
+
+        assertThat(status().state()).isEqualTo(StandbyStatus.State.PENDING);
+        assertThat(problems(ProblemKind.STANDBY)).contains("no other node");
+    }
+
+    @Test
+    void aRunFromBeforeTheKeyHasNoLeaseAndHoldsTheFailoverBack() {
+        steps.deploy(PLAIN);
+        steps.accepted(new OperatorCommand.Run("a", "db", "good"));
+        steps.deploy(AUTO);
+        loseSource(90);
+        pass(60);
+        assertThat(running()).isEmpty();
+        assertThat(refusedPromotion()).contains("a_db-run-1 may still be writing");
+
+        promote(true);
+        assertThat(running()).hasSize(1);
+    }
+
+    @Test
+    void aRunIsFencedAndNotRepeated() {
+        steps.deploy(AUTO + ";wait=0s");
+        steps.accepted(new OperatorCommand.Run("a", "db", "good"));
+        pass(10);
+        loseSource(60);
+        pass(50);
+
+        assertThat(running()).hasSize(1);
+        assertThat(state().tasks()
+                        .of(steps.world.service("a_db-run-1").orElseThrow().id()))
+                .map(Task::phase)
+                .containsExactly(Phase.ORPHANED);
+    }
+
+    @Test
+    void oneStackCannotAcceptTheLossOfAnothersWrites() {
+        steps.deploy(PLAIN);
+        ServiceSpec reader = ReleaseSteps.file(
+                        "a", "reader good:2 replicas=1 volume=data read-only standby=failover=auto;lease=false")
+                .spec()
+                .services()
+                .getFirst();
+        var labels = new TreeMap<>(reader.labels());
+        labels.put(Namespace.LABEL, "c");
+        Handlers handlers = steps.scenario.operator.handlers;
+        steps.world.invariants.removeIf(StackModel.class::isInstance);
+        assertThat(handlers.query(handlers.create(
+                        reader.withLabels(labels)
+                                .withContainer(reader.container().withLabels(labels)),
+                        false)))
+                .isPresent();
+        pass(10);
+        loseSource(70);
+        pass(60);
+
+        assertThat(running()).isEmpty();
+        assertThat(problems(ProblemKind.STANDBY)).contains("a_db of another stack");
+    }
+
+    @Test
+    void aMissingVolumeKeepsItsStandbyUntilThatIsDeleted() {
+        steps.deploy(AUTO);
+        NodeId standby = status().node().orElseThrow();
+        steps.accepted(new OperatorCommand.LoseVolume(DATA));
+        steps.accepted(new OperatorCommand.Run("a", "db", "good"));
+        pass(120);
+        assertThat(copies().apply(VolumeOperations.forget(state(), DATA, home())))
+                .isFalse();
+        assertThat(copies().refusal).contains("volume promote a_data", "volume rm --node " + standby.value());
+        var removal = (VolumeOperations.Outcome.Accepted) VolumeOperations.remove(state(), DATA, standby);
+        assertThat(VolumeOperations.forget(state().with(removal.changes()), DATA, home()))
+                .isInstanceOf(VolumeOperations.Outcome.Accepted.class);
+
+        promote(false);
+        assertThat(running()).containsOnly(standby);
+    }
+
+    @Test
+    void aFailoverDoesNotUndoARestore() {
+        steps.deploy(AUTO);
+        steps.accepted(new OperatorCommand.Backup("a"));
+        copies().broken.addAll(steps.world.agents.keySet());
+        steps.accepted(new OperatorCommand.Restore(DATA, -1, false));
+        loseSource(70);
+        pass(60);
+
+        assertThat(status().state()).isEqualTo(StandbyStatus.State.OUTDATED);
+        assertThat(refusedPromotion()).contains("restored after");
+    }
+
+    @Test
+    void theCopyOutlivesItsStackAndGoesOnceTheServiceRunsWithoutTheKey() {
+        steps.deploy(AUTO);
+        steps.accepted(new OperatorCommand.RemoveStack("a", false));
+        steps.scenario.comesToRest();
+        assertThat(status().state()).isEqualTo(StandbyStatus.State.UNUSED);
+        assertThat(StandbyWork.retainedOn(state(), status().node().orElseThrow()))
+                .containsExactly(DATA);
+
+        steps.deploy(PLAIN);
+        assertThat(volume().standby()).isEmpty();
+    }
+
+    @Test
+    void aRemovedNodeIsReplacedAfterItsLease() {
+        steps.deploy(AUTO + ";wait=0s");
+        NodeId standby = status().node().orElseThrow();
+        loseSource(5);
+        steps.world.gone.add(Objects.requireNonNull(steps.world.agents.remove(home())));
+        steps.world.leader.request(new Change.RemoveNode(home()));
+        pass(1);
+        assertThat(steps.world.agents.keySet())
+                .allMatch(node -> StandbyWork.retainedOn(state(), node).contains(DATA));
+        pass(45);
+
+        assertThat(running()).containsExactly(standby);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " no-restart"})
+    void aDrainKeepsTheServiceRunningUntilItCanSwitch(String restart) {
+        steps.deploy(MANUAL + restart);
+        NodeId home = home();
+        NodeId standby = status().node().orElseThrow();
+        copies().broken.add(standby);
+        steps.accepted(new OperatorCommand.Drain(Integer.parseInt(home.value().substring(1)), true));
+        pass(15);
+        assertThat(running()).containsExactly(home);
+
+        copies().broken.clear();
+        pass(40);
+        assertThat(running()).containsExactly(standby);
+        assertThat(status().lastFailover()).isEmpty();
+    }
+
+    @Test
+    void copiesAndSwitchoversThatBothFailBackOff() {
+        steps.deploy(MANUAL);
+        copies().broken.addAll(steps.world.agents.keySet());
+        steps.accepted(new OperatorCommand.Drain(Integer.parseInt(home().value().substring(1)), true));
+        pass(200);
+        long before = state().revision().value();
+        pass(200);
+
+        assertThat(state().revision().value() - before).isBetween(1L, 10L);
+    }
+
+    @Test
+    void aPromotionEndsIfItsTargetGetsSharedStorageOfTheSameName() {
+        steps.deploy(MANUAL);
+        loseSource(60);
+        promote(false);
+        steps.accepted(new OperatorCommand.CreateSharedNamesake(DATA));
+        pass(30);
+
+        assertThat(running()).isEmpty();
+        assertThat(status().error()).contains("is shared storage");
+    }
+
+    @Test
+    void aStartFirstUpdateThatRemovesTheLeaseStopsTheLeasedTaskFirst() {
+        steps.deploy(AUTO);
+        steps.deploy(PLAIN.replace("good:1", "good:2") + " start-first");
+
+        assertThat(steps.services()).containsExactly("a_db good:2 x1");
+        assertThat(running()).hasSize(1);
+    }
+
+    /** The promotion begins 33 seconds after the loss. */
+    @ParameterizedTest
+    @ValueSource(strings = {"leader", "target", "source"})
+    void aFaultAtAnyStepOfAPromotionLeavesOneWriter(String fault) {
+        var outcomes = new TreeSet<Boolean>();
+        for (int second = 32; second <= 37; second++) {
+            steps = new ReleaseSteps(OperatorScenario.ofNodes(3));
+            steps.deploy(AUTO);
+            int target = Integer.parseInt(status().node().orElseThrow().value().substring(1));
+            loseSource(fault.equals("source") ? second : 110);
+            pass(second);
+            if (!fault.equals("source")) {
+                steps.accepted(
+                        fault.equals("leader")
+                                ? new OperatorCommand.ChangeLeader()
+                                : new OperatorCommand.NodeDown(target, 10));
+            }
+            pass(60);
+            assertThat(running()).as("second %d", second).containsExactly(home());
+            outcomes.add(status().lastFailover().isPresent());
+        }
+        assertThat(outcomes).contains(true).hasSize(fault.equals("source") ? 2 : 1);
+    }
+
+    @Test
+    void aManagerRefusesAStandbyThatCannotWork() {
+        assertThatThrownBy(() -> steps.begin(AUTO + " volume=" + ServiceFile.DATA_DIRECTORY))
+                .cause()
+                .hasMessageContaining("host directory /srv/a");
+        assertThatThrownBy(() -> steps.begin(AUTO + " replicas=2")).cause().hasMessageContaining("separate volumes");
+        steps.world.leader.request(new Change.PutSettings(state().settings().withFormat(8)));
+        assertThatThrownBy(() -> steps.begin(AUTO)).cause().hasMessageContaining("newer daemon");
+    }
+
+    private void loseSource(int seconds) {
+        steps.accepted(new OperatorCommand.VolumeNodeDown(DATA, false, seconds));
+    }
+
+    private void promote(boolean force) {
+        steps.accepted(new OperatorCommand.PromoteVolume(DATA, force));
+        pass(15);
+    }
+
+    private String refusedPromotion() {
+        assertThat(copies().promote(DATA, false)).isFalse();
+        return copies().refusal;
+    }
+
+    private void pass(int seconds) {
+        steps.world.settle(Duration.ofSeconds(seconds));
+    }
+
+    private StandbyCopies copies() {
+        return steps.scenario.operator.standbys;
+    }
+
+    private ClusterState state() {
+        return steps.world.state;
+    }
+
+    private LocalVolume volume() {
+        return state().volumes().get(DATA).orElseThrow();
+    }
+
+    private NodeId home() {
+        return volume().nodes().first();
+    }
+
+    private StandbyStatus status() {
+        return Objects.requireNonNull(
+                StandbyStatus.all(state(), steps.world.now).get(DATA));
+    }
+
+    /** The node of each task that runs on a node that is up. */
+    private List<NodeId> running() {
+        return steps.world.tasks().stream()
+                .filter(task -> task.phase() == Phase.RUNNING && !VolumeOperations.isLost(state(), task))
+                .map(task -> task.node().orElseThrow())
+                .toList();
+    }
+
+    private String problems(ProblemKind kind) {
+        return Problems.of(state(), steps.world.now).active().stream()
+                .filter(problem -> problem.kind() == kind)
+                .map(Problem::message)
+                .collect(Collectors.joining("\n"));
+    }
+}
