@@ -46,7 +46,7 @@ public record ApiState(
     public Optional<EngineApi> serve(NodeConfig config, EventLoops loops, LocalServer server, BackupPauses pauses) {
         var socket = config.dockerSocket();
         try {
-            var api = EngineApi.start(socket, loops, config.engine(), server.dialInProcess(), this, pauses);
+            var api = EngineApi.start(socket, loops, config.engine(), server, this, pauses);
             reconnectTasks(socket);
             return Optional.of(api);
         } catch (IOException e) {

@@ -13,6 +13,7 @@ import io.stackctl.node.engineapi.http.EngineAddress;
 import io.stackctl.node.engineapi.http.RemoteApiPort;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints;
 import io.stackctl.node.io.EventLoops;
+import io.stackctl.node.socket.LocalServer;
 import io.stackctl.node.trust.DockerApiGate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -35,21 +36,17 @@ public final class EngineApi implements AutoCloseable {
      * Starts listening on the socket.
      *
      * @param engine the address of this node's Docker Engine
-     * @param control a channel to this node's own daemon; closed with the API
+     * @param services this node's own gRPC services
      */
     public static EngineApi start(
-            Path socket,
-            EventLoops loops,
-            String engine,
-            ManagedChannel control,
-            DaemonState daemon,
-            BackupPauses pauses)
+            Path socket, EventLoops loops, String engine, LocalServer services, DaemonState daemon, BackupPauses pauses)
             throws IOException {
         var local = new LocalEngine(URI.create(engine));
         Thread.ofVirtual().name("engine-version").start(local::rememberVersion);
+        var control = services.dialInProcess();
         var endpoints = new SwarmEndpoints(
                 new ControlCluster(daemon, control),
-                new ControlChanges(control),
+                new ControlChanges(services.direct()),
                 new ControlSwarm(control),
                 new ControlLogs(control),
                 local,

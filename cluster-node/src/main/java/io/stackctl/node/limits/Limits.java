@@ -6,6 +6,12 @@ import java.time.Duration;
 public final class Limits {
     private Limits() {}
 
+    /** The platform threads for Docker API writes and received Raft entries. Further work uses virtual threads. */
+    public static final int MAX_WRITE_THREADS = 4;
+
+    /** How long such a thread is kept without work. */
+    public static final Duration WRITE_THREAD_IDLE_TIMEOUT = Duration.ofSeconds(30);
+
     /** How long to wait for a component of the daemon to close. */
     public static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 

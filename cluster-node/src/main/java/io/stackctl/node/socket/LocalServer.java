@@ -1,10 +1,13 @@
 package io.stackctl.node.socket;
 
 import io.grpc.BindableService;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.HandlerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.ServerBuilder;
+import io.grpc.ServerInterceptor;
 import io.grpc.inprocess.AnonymousInProcessSocketAddress;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
@@ -23,21 +26,34 @@ import io.stackctl.wire.MetadataLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** The daemon's local gRPC endpoint: a Unix socket that only root and the socket's group can open. */
 public final class LocalServer implements AutoCloseable {
+    /** The last one runs first. */
+    private static final List<ServerInterceptor> INTERCEPTORS =
+            List.of(new StatusTruncator(), new ResponseFieldFilter(), Caller.local(), new LocalCallers());
+
     private final Path socket;
     private final EventLoops loops;
     private final Server server;
     private final Server inProcess;
+    private final Channel direct;
     private final ExecutorService executor;
     private final SocketLock lock;
 
     private LocalServer(
-            Path socket, SocketLock lock, EventLoops loops, Server server, Server inProcess, ExecutorService executor) {
+            Path socket,
+            SocketLock lock,
+            EventLoops loops,
+            Server server,
+            Server inProcess,
+            Channel direct,
+            ExecutorService executor) {
+        this.direct = direct;
         this.inProcess = inProcess;
         this.socket = socket;
         this.lock = lock;
@@ -70,7 +86,8 @@ public final class LocalServer implements AutoCloseable {
                     executor,
                     permanentService,
                     dynamicServices);
-            return new LocalServer(socket, lock, loops, server, inProcess, executor);
+            var direct = new DirectChannel(permanentService.bindService(), dynamicServices, INTERCEPTORS);
+            return new LocalServer(socket, lock, loops, server, inProcess, direct, executor);
         } catch (IOException e) {
             executor.shutdownNow();
             lock.close();
@@ -84,12 +101,9 @@ public final class LocalServer implements AutoCloseable {
             BindableService permanentService,
             HandlerRegistry dynamicServices)
             throws IOException {
+        INTERCEPTORS.forEach(transport::intercept);
         return transport
-                .intercept(new StatusTruncator())
-                .intercept(new ResponseFieldFilter())
                 .executor(executor)
-                .intercept(Caller.local())
-                .intercept(new LocalCallers())
                 .addService(permanentService)
                 .fallbackHandlerRegistry(dynamicServices)
                 .build()
@@ -101,6 +115,11 @@ public final class LocalServer implements AutoCloseable {
         return InProcessChannelBuilder.forAddress(inProcess.getListenSockets().getFirst())
                 .intercept(MetadataLimit.announcer(), LocalCallers.principalForwarder())
                 .build();
+    }
+
+    /** Returns a channel for blocking unary calls with a deadline, whose handlers run on the caller's thread. */
+    public Channel direct() {
+        return ClientInterceptors.intercept(direct, MetadataLimit.announcer(), LocalCallers.principalForwarder());
     }
 
     /** Opens a channel to this server, for the node's own agent. */

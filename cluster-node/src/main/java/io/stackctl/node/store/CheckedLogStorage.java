@@ -97,7 +97,8 @@ final class CheckedLogStorage implements LogStorage {
     @Override
     public int appendEntries(List<LogEntry> entries) {
         beforeWrite.run();
-        lastWrittenEntry = null;
+        // The previous entry stays cached, because the leader needs its term to send these entries during the write.
+        // Raft truncates the log before it replaces an entry.
         voters.onWritten(entries);
         int count = storage.appendEntries(entries);
         if (checkWrite(count == entries.size()) && !entries.isEmpty()) {

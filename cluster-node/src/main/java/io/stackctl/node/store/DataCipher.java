@@ -16,6 +16,7 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /*
  * AES-GCM with random nonces is limited to 2^32 messages per key, which a store reaches after years of writing. So the
@@ -26,6 +27,7 @@ import javax.crypto.spec.SecretKeySpec;
 final class DataCipher implements DataCiphers {
     static final int KEY_BYTES = 32;
     static final int ID_BYTES = 8;
+    private static final String ALGORITHM = "AES/GCM/NoPadding";
     private static final int SALT_BYTES = 16;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
@@ -41,6 +43,10 @@ final class DataCipher implements DataCiphers {
     private final SecureRandom random = new SecureRandom();
     private Optional<DerivedKey> encryptionKey = Optional.empty();
     private long encryptedCount;
+
+    /** Reused, because creating a cipher and expanding its key take longer than encrypting a small entry. */
+    private @Nullable Cipher encryptor;
+
     private Optional<DerivedKey> decryptionKey = Optional.empty();
 
     DataCipher(byte[] key) {
@@ -72,12 +78,16 @@ final class DataCipher implements DataCiphers {
     }
 
     /** Encrypts the plaintext and binds it to {@code context}, which must be the same for decryption. */
-    byte[] seal(byte[] context, byte[] plain) {
+    synchronized byte[] seal(byte[] context, byte[] plain) {
         var derived = encryptionKey();
         var nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         try {
-            var cipher = cipher(Cipher.ENCRYPT_MODE, derived, new GCMParameterSpec(TAG_BITS, nonce), context);
+            if (encryptor == null) {
+                encryptor = Cipher.getInstance(ALGORITHM);
+            }
+            var cipher =
+                    initialize(encryptor, Cipher.ENCRYPT_MODE, derived, new GCMParameterSpec(TAG_BITS, nonce), context);
             var sealed = ByteBuffer.allocate(SALT_BYTES + NONCE_BYTES + cipher.getOutputSize(plain.length));
             sealed.put(derived.salt.toArray()).put(nonce);
             cipher.doFinal(ByteBuffer.wrap(plain), sealed);
@@ -97,7 +107,8 @@ final class DataCipher implements DataCiphers {
         sealed.get(salt).get(nonce);
         try {
             var parameters = new GCMParameterSpec(TAG_BITS, nonce);
-            var cipher = cipher(Cipher.DECRYPT_MODE, decryptionKey(salt), parameters, context);
+            var cipher = initialize(
+                    Cipher.getInstance(ALGORITHM), Cipher.DECRYPT_MODE, decryptionKey(salt), parameters, context);
             var plain = ByteBuffer.allocate(cipher.getOutputSize(sealed.remaining()));
             cipher.doFinal(sealed, plain);
             return Optional.of(Arrays.copyOf(plain.array(), plain.position()));
@@ -108,15 +119,15 @@ final class DataCipher implements DataCiphers {
         }
     }
 
-    private static Cipher cipher(int mode, DerivedKey derived, AlgorithmParameterSpec parameters, byte[] context)
+    private static Cipher initialize(
+            Cipher cipher, int mode, DerivedKey derived, AlgorithmParameterSpec parameters, byte[] context)
             throws GeneralSecurityException {
-        var cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, derived.key, parameters);
         cipher.updateAAD(context);
         return cipher;
     }
 
-    private synchronized DerivedKey encryptionKey() {
+    private DerivedKey encryptionKey() {
         if (encryptionKey.isEmpty() || encryptedCount >= StoreLimits.MAX_MESSAGES_PER_KEY) {
             var salt = new byte[SALT_BYTES];
             random.nextBytes(salt);

@@ -13,6 +13,8 @@ public record Peer(NodeId node, int incarnation) {
     /** jraft requires a port in every peer name. This one has no meaning. */
     private static final int PORT = 1;
 
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+\\.[1-9][0-9]{0,8}");
+
     /** Compiled once, because every agent session looks up the voters whenever it wakes. */
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_-]+");
 
@@ -34,9 +36,7 @@ public record Peer(NodeId node, int incarnation) {
 
     /** Parses a peer name; empty if it is invalid. */
     static Optional<Peer> parse(String name) {
-        return name.matches("[A-Za-z0-9_-]+\\.[1-9][0-9]{0,8}")
-                ? Optional.of(of(new PeerId(name, PORT)))
-                : Optional.empty();
+        return NAME.matcher(name).matches() ? Optional.of(of(new PeerId(name, PORT))) : Optional.empty();
     }
 
     @Override

@@ -69,7 +69,10 @@ final class Voters implements Quorum {
 
     /** Whether this manager is the only voter. */
     boolean isOnlyVoter() {
-        return voters().equals(List.of(Peer.of(node.getNodeId().getPeerId())));
+        return ((NodeImpl) node)
+                .getCurrentConf()
+                .listPeers()
+                .equals(List.of(node.getNodeId().getPeerId()));
     }
 
     @Override

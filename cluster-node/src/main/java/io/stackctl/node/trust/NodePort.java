@@ -2,7 +2,9 @@ package io.stackctl.node.trust;
 
 import io.grpc.BindableService;
 import io.grpc.HandlerRegistry;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
@@ -12,8 +14,10 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.io.ResponseFieldFilter;
 import io.stackctl.node.io.StatusTruncator;
+import io.stackctl.node.io.WriteThreads;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.wire.MetadataLimit;
+import io.stackctl.wire.proto.RaftGrpc;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -21,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +78,7 @@ public final class NodePort implements AutoCloseable {
                     .permitKeepAliveTime(TrustLimits.MIN_KEEP_ALIVE_INTERVAL.toSeconds(), TimeUnit.SECONDS)
                     .permitKeepAliveWithoutCalls(true)
                     .executor(executor)
+                    .callExecutor(NodePort::executorOf)
                     .fallbackHandlerRegistry(services)
                     .build()
                     .start();
@@ -96,6 +102,12 @@ public final class NodePort implements AutoCloseable {
             InstantSource clock)
             throws IOException {
         return new NodePort(address, loops, credentials, state, clock);
+    }
+
+    /** Returns null for the server's default executor. */
+    private static <Q, R> @Nullable Executor executorOf(ServerCall<Q, R> call, Metadata headers) {
+        var method = call.getMethodDescriptor().getFullMethodName();
+        return method.equals(RaftGrpc.getAppendMethod().getFullMethodName()) ? WriteThreads.EXECUTOR : null;
     }
 
     /** The bound port, which is the assigned port if 0 was requested. */

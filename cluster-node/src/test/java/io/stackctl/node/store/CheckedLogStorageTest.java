@@ -10,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,31 @@ class CheckedLogStorageTest {
                 writeOnly(), encryption, problem, new DiskSpace(directory), () -> {}, new VoterHistory());
         assertThat(log.appendEntry(written)).isTrue();
         assertThat(log.getEntry(7)).isSameAs(written);
+    }
+
+    /** The leader sends an entry while it writes it, together with the term of the previous entry. */
+    @Test
+    void thePreviousEntryIsNotReadAgainWhileTheNextIsWritten() {
+        var duringWrite = new AtomicReference<Runnable>(() -> {});
+        var storage = (LogStorage) Proxy.newProxyInstance(
+                LogStorage.class.getClassLoader(), new Class<?>[] {LogStorage.class}, (_, method, arguments) -> {
+                    duringWrite.getAndSet(() -> {}).run();
+                    return method.invoke(writeOnly(), arguments);
+                });
+        var problem = new FatalErrors(new Recorder());
+        var encryption = new LogEncryption(new DataCipher(new byte[DataCipher.KEY_BYTES]), problem);
+        var log = new CheckedLogStorage(
+                storage, encryption, problem, new DiskSpace(directory), () -> {}, new VoterHistory());
+        var previous = new LogEntry(EntryType.ENTRY_TYPE_DATA);
+        previous.setId(new LogId(7, 3));
+        var next = new LogEntry(EntryType.ENTRY_TYPE_DATA);
+        next.setId(new LogId(8, 3));
+        assertThat(log.appendEntry(previous)).isTrue();
+
+        duringWrite.set(() -> assertThat(log.getEntry(7)).isSameAs(previous));
+
+        assertThat(log.appendEntry(next)).isTrue();
+        assertThat(log.getEntry(8)).isSameAs(next);
     }
 
     private static LogStorage writeOnly() {

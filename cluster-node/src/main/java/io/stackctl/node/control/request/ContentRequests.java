@@ -48,17 +48,24 @@ public final class ContentRequests {
             if (problem.isPresent()) {
                 return new Planned.Refused<>(problem.get());
             }
-            var vault = new ContentVault(state.settings().contentKey().orElseThrow());
             var bytes = content.toArray();
-            boolean secret = kind == ObjectKind.SECRET;
+            ContentVersion version;
+            Bytes stored;
+            if (kind == ObjectKind.SECRET) {
+                var vault = new ContentVault(state.settings().contentKey().orElseThrow());
+                version = vault.secretVersion(name, bytes);
+                stored = vault.seal(name, bytes);
+            } else {
+                version = ContentVault.configVersion(bytes);
+                stored = content;
+            }
             var outcome = ContentPlans.create(
                     state,
                     kind,
                     name,
                     labels,
-                    (secret ? vault.secretVersion(name, bytes) : ContentVault.configVersion(bytes))
-                            .templated(templating),
-                    secret ? vault.seal(name, bytes) : content,
+                    version.templated(templating),
+                    stored,
                     new PlanContext(context.now(), context.ids(), "", "", Optional.empty()));
             return switch (outcome) {
                 case ContentPlans.Outcome.Refused(var refusal) ->

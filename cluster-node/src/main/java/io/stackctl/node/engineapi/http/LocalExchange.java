@@ -15,11 +15,14 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.stackctl.cluster.Bytes;
+import io.stackctl.node.io.WriteThreads;
 import io.stackctl.node.trust.Principal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 /**
  * A request that the daemon handles itself. The request is read completely and handled on its own thread, and the
@@ -31,7 +34,7 @@ final class LocalExchange implements Exchange {
     private final ApiPath path;
     private final Endpoints.Endpoint endpoint;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
-    private Optional<Thread> responder = Optional.empty();
+    private Optional<Future<?>> responder = Optional.empty();
     private volatile boolean streaming;
 
     LocalExchange(ClientConnection client, HttpRequest request, ApiPath path, Endpoints.Endpoint endpoint) {
@@ -60,12 +63,28 @@ final class LocalExchange implements Exchange {
         }
         body.writeBytes(bytes);
         if (chunk instanceof LastHttpContent) {
-            responder = Optional.of(Thread.ofVirtual()
-                    .name("docker-api")
-                    .start(() ->
-                            Principal.withName(Context.ROOT, client.caller()).run(this::respond)));
+            startResponder();
         } else {
             client.channel().read();
+        }
+    }
+
+    private void startResponder() {
+        var task = new FutureTask<>(
+                () -> Principal.withName(Context.ROOT, client.caller()).run(this::respond), true) {
+            @Override
+            protected void setException(Throwable failure) {
+                super.setException(failure);
+                client.report(failure);
+                client.close();
+            }
+        };
+        responder = Optional.of(task);
+        if (request.method().equals(HttpMethod.POST) || request.method().equals(HttpMethod.DELETE)) {
+            WriteThreads.EXECUTOR.execute(task);
+        } else {
+            // A read may stream for as long as its client stays connected.
+            Thread.ofVirtual().name("docker-api").start(task);
         }
     }
 
@@ -113,7 +132,8 @@ final class LocalExchange implements Exchange {
         if (reply.status() != 204) {
             response.headers().set(HttpHeaderNames.CONTENT_LENGTH, text.length);
         }
-        finishAfter(client.channel().writeAndFlush(response));
+        // One task for both steps, because a listener that is added after the write would wake the event loop again.
+        client.channel().eventLoop().execute(() -> finishAfter(client.channel().writeAndFlush(response)));
     }
 
     /** Sends the headers immediately, because clients wait for them before they report that they are following. */
@@ -159,6 +179,6 @@ final class LocalExchange implements Exchange {
 
     @Override
     public void close() {
-        responder.ifPresent(Thread::interrupt);
+        responder.ifPresent(task -> task.cancel(true));
     }
 }

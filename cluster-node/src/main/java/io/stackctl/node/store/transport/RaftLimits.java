@@ -23,6 +23,9 @@ public final class RaftLimits {
     /** Maximum in-flight AppendEntries requests that carry entries, per follower. */
     public static final int MAX_IN_FLIGHT = 64;
 
+    /** How many messages a follower requests from its stream at once. Each such request wakes an event loop. */
+    static final int READ_AHEAD = 8;
+
     /** Maximum in-flight entry bytes to all managers combined. Beyond this, each manager gets only a few messages. */
     public static final long MAX_BYTES_IN_FLIGHT = 4 << 20;
 }

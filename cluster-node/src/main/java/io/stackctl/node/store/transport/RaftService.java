@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.wire.proto.RaftGrpc;
 import io.stackctl.wire.proto.RaftReply;
@@ -47,7 +48,10 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
 
     @Override
     public StreamObserver<RaftRequest> append(StreamObserver<RaftReply> replies) {
-        return new Entries(replies);
+        var stream = (ServerCallStreamObserver<RaftReply>) replies;
+        stream.disableAutoRequest();
+        stream.request(RaftLimits.READ_AHEAD);
+        return new Entries(stream);
     }
 
     @Override
@@ -67,10 +71,11 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
 
     /** One stream of entries. Replies come from several threads as the disk writes complete. */
     private final class Entries implements StreamObserver<RaftRequest> {
-        private final StreamObserver<RaftReply> replies;
+        private final ServerCallStreamObserver<RaftReply> replies;
+        private long received;
         private boolean ended;
 
-        Entries(StreamObserver<RaftReply> replies) {
+        Entries(ServerCallStreamObserver<RaftReply> replies) {
             this.replies = replies;
         }
 
@@ -78,6 +83,9 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         public void onNext(RaftRequest request) {
             try {
                 handle(request, reply -> reply(request.getSequence(), reply));
+                if (++received % RaftLimits.READ_AHEAD == 0) {
+                    replies.request(RaftLimits.READ_AHEAD);
+                }
             } catch (InvalidProtocolBufferException malformed) {
                 end(() -> replies.onError(parseError(malformed)));
             }
