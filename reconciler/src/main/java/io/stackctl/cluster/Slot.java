@@ -15,12 +15,11 @@ public sealed interface Slot extends Comparable<Slot> {
 
     @Override
     default int compareTo(Slot other) {
-        return switch (this) {
-            case Replica(int a) when other instanceof Replica(int b) -> Integer.compare(a, b);
-            case OnNode(NodeId a) when other instanceof OnNode(NodeId b) -> a.compareTo(b);
-            case Replica _ -> -1;
-            case OnNode _ -> 1;
-        };
+        // Every tick sorts slots, and a pattern switch is slow until the JIT's optimizing compiler has compiled it.
+        if (this instanceof Replica(int own)) {
+            return other instanceof Replica(int number) ? Integer.compare(own, number) : -1;
+        }
+        return other instanceof OnNode(NodeId node) ? ((OnNode) this).node().compareTo(node) : 1;
     }
 
     /** The part of a task's name after the service name: {@code 2} in {@code web.2}. */

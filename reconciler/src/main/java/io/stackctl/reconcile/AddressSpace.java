@@ -66,7 +66,7 @@ final class AddressSpace {
         return this;
     }
 
-    private void markUsed(Subnet subnet) {
+    void markUsed(Subnet subnet) {
         long first = subnet.base().unsigned();
         long last = subnet.broadcast().unsigned();
         var before = taken.floorEntry(first);

@@ -83,7 +83,7 @@ final class Evacuator implements Stage {
     }
 
     /**
-     * {@code placementStable} is true if no node is down or drained and the service has no constraints or colocation
+     * {@code placementStable} is true if every node keeps its tasks and the service has no constraints or colocation
      * group.
      */
     private static void replace(

@@ -29,6 +29,8 @@ final class Subnets {
      * address or route.
      */
     static void allocate(TickDraft draft) {
+        // Collecting the ranges to avoid visits every network and node, so all new networks share the result.
+        AddressSpace avoided = null;
         for (var network : draft.state().networks()) {
             if (network.subnet().isPresent()
                     || network.removing()
@@ -37,10 +39,19 @@ final class Subnets {
                 continue;
             }
             var state = draft.state();
-            if (!needsIpv6(state, network)) {
-                allocate(draft, network);
-            } else {
-                Ipv6Subnets.findFree(state, network).ifPresent(ipv6 -> allocate(draft, network.with(ipv6)));
+            if (avoided == null) {
+                avoided = AddressSpace.ofNetworks(state).withNodes(state, true).withSurroundingSubnets(state);
+            }
+            Optional<Network> prepared = needsIpv6(state, network)
+                    ? Ipv6Subnets.findFree(state, network).map(network::with)
+                    : Optional.of(network);
+            if (prepared.isPresent()) {
+                allocate(draft, prepared.get(), avoided);
+                draft.state()
+                        .networks()
+                        .get(network.id())
+                        .flatMap(Network::subnet)
+                        .ifPresent(avoided::markUsed);
             }
         }
     }
@@ -49,7 +60,7 @@ final class Subnets {
         return network.spec().ipv6().isPresent() && state.settings().givesIpv6();
     }
 
-    private static void allocate(TickDraft draft, Network network) {
+    private static void allocate(TickDraft draft, Network network, AddressSpace avoided) {
         var state = draft.state();
         var configured = network.spec().pools().stream().findFirst();
         if (configured.isPresent()) {
@@ -59,7 +70,8 @@ final class Subnets {
         } else if (network.spec().attachable() && largeSubnet(state).isPresent()) {
             draft.put(new Change.PutNetwork(network.with(largeSubnet(state).get())));
         } else {
-            next(state)
+            next(state.settings(), avoided)
+                    .or(() -> next(state))
                     .ifPresent(subnet -> draft.put(
                             new Change.PutNetwork(network.with(subnet)),
                             new Change.PutSettings(state.settings().afterSubnet(subnet))));

@@ -216,12 +216,15 @@ final class TickDraft {
         return observation != null && observation.connected();
     }
 
-    /** Whether no node is down or drained, so that all tasks can stay where they are. */
+    /** Whether no node is down, or drained while it has tasks, so that all tasks can stay where they are. */
     boolean allNodesKeepTasks() {
         if (allNodesKeepTasks.isEmpty()) {
             boolean all = true;
             for (var node : state.nodes()) {
-                all &= node.keepsTasks();
+                // The managers of a large cluster are usually drained for good.
+                all &= node.keepsTasks()
+                        || (node.status().state() != Node.State.DOWN
+                                && !state.tasks().wantedByNode().contains(node.id()));
             }
             allNodesKeepTasks = Optional.of(all);
         }

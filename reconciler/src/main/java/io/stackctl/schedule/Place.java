@@ -6,7 +6,6 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +15,7 @@ public record Place(Slot slot, List<Task> tasks) {
     public static List<Place> all(Iterable<Task> tasks) {
         var sorted = new ArrayList<Task>();
         tasks.forEach(sorted::add);
-        sorted.sort(Comparator.comparing(Task::slot).thenComparing(Task::creationOrder));
+        sorted.sort(Place::bySlotAndAge);
         var places = new ArrayList<Place>();
         for (int from = 0; from < sorted.size(); ) {
             var slot = sorted.get(from).slot();
@@ -28,6 +27,11 @@ public record Place(Slot slot, List<Task> tasks) {
             from = to;
         }
         return places;
+    }
+
+    private static int bySlotAndAge(Task one, Task other) {
+        int bySlot = one.slot().compareTo(other.slot());
+        return bySlot != 0 ? bySlot : one.creationOrder().compareTo(other.creationOrder());
     }
 
     public Task newest() {

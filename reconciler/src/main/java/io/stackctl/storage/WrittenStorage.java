@@ -33,9 +33,11 @@ public record WrittenStorage(String name, boolean local) {
     private static final long TEMPLATE_BUDGET = 10_000;
 
     public static List<WrittenStorage> of(ServiceSpec spec, Slot slot) {
-        return AnonymousVolumes.mounts(spec).stream()
-                .flatMap(mount -> of(spec, mount, slot).stream())
-                .toList();
+        var mounts = AnonymousVolumes.mounts(spec);
+        if (mounts.isEmpty()) {
+            return List.of();
+        }
+        return mounts.stream().flatMap(mount -> of(spec, mount, slot).stream()).toList();
     }
 
     public static Optional<WrittenStorage> of(ServiceSpec spec, MountSpec mount, Slot slot) {

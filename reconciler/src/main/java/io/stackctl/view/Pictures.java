@@ -347,12 +347,12 @@ public record Pictures(
 
     /** The desired state of the node. */
     public NodePicture picture(NodeId node) {
-        return new NodeStateBuilder(this, node).fromScratch();
+        return new NodeStateAssembler(this, node).fromScratch();
     }
 
     /** Like {@link #picture}, but reuses the unchanged parts of {@code known}, the node's state in {@code before}. */
     public NodePicture pictureAfter(Pictures before, NodePicture known, Comparisons comparisons) {
-        return new NodeStateBuilder(this, known.node()).from(before, known, comparisons);
+        return new NodeStateAssembler(this, known.node()).from(before, known, comparisons);
     }
 
     Optional<Transit> transit(NodeId node) {

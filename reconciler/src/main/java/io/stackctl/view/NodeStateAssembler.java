@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 /** Assembles the desired state of one node from the views that all nodes share. */
-final class NodeStateBuilder {
+final class NodeStateAssembler {
     private static final BiFunction<Pictures, Pictures, ChangedNetworks> CHANGED_NETWORKS = ChangedNetworks::between;
 
     private final Pictures views;
@@ -27,7 +27,7 @@ final class NodeStateBuilder {
     /** {@code anyAttachable}: whether one of the networks has or had address ranges, which nodes get without a task. */
     private record ChangedNetworks(Set<NetworkId> ids, boolean anyAttachable) {
         static ChangedNetworks between(Pictures before, Pictures after) {
-            var ids = new LinkedHashSet<NetworkId>();
+            Set<NetworkId> ids = new LinkedHashSet<>();
             before.state().networks().forEachChange(after.state().networks(), (id, _) -> ids.add(id), ids::add);
             boolean anyAttachable = ids.stream().anyMatch(id -> hasRanges(before, id) || hasRanges(after, id));
             LastChanges.collectNetworks(before.common(), after.common(), ids);
@@ -43,7 +43,7 @@ final class NodeStateBuilder {
         }
     }
 
-    NodeStateBuilder(Pictures views, NodeId node) {
+    NodeStateAssembler(Pictures views, NodeId node) {
         this.views = views;
         this.node = node;
         this.tasks = views.byNode().get(node).orElse(Table.empty());
@@ -96,7 +96,7 @@ final class NodeStateBuilder {
     }
 
     private Set<NetworkId> networkIds() {
-        var ids = new LinkedHashSet<NetworkId>();
+        Set<NetworkId> ids = new LinkedHashSet<>();
         for (var task : tasks) {
             for (var address : task.addresses()) {
                 ids.add(address.network());
