@@ -67,7 +67,7 @@ install_system() {
 boot() {
   case $1 in c) suite=trixie ;; e) suite=bullseye ;; *) suite=bookworm ;; esac
   number=$(echo "$1" | tr a-e 1-5)
-  root=$(mktemp -d "$work/$1-XXXX")
+  root=$(mktemp -d -p "$work" --suffix "$1")
   install_system "$1" "$suite" "$root"
   ip netns add "$1"
   attach "$1" eth0 public "192.0.2.1$number"
