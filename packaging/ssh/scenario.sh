@@ -61,7 +61,7 @@ phase_install() {
 # Reads commands from stdin while the hosts keep running. `phase NAME` runs the current text of a phase.
 phase_shell() {
   set +eu
-  while printf 'try-ssh> ' && read -r line; do (eval "$line") </dev/null; done
+  while printf 'try-ssh> ' && read -r line && [ "$line" != exit ]; do (eval "$line") </dev/null; done
 }
 
 phase() {

@@ -2,7 +2,6 @@ package io.stackctl.cli.provision;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.client.call.ManagerLabels;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.framework.CommandContext;
@@ -116,9 +115,8 @@ public record ClusterUpgrade(
         var nodes = nodes();
         var hosts = new ArrayList<>(logins.inspect(addresses, problems));
         for (var node : nodes.nodes()) {
-            var label = node.labels().get(ManagerLabels.SSH);
-            if (hostOf(node, hosts).isEmpty() && label != null) {
-                hosts.addAll(logins.inspect(SshSessions.parse(List.of(label)), problems));
+            if (hostOf(node, hosts).isEmpty()) {
+                logins.inspectByLabels(node, problems).ifPresent(hosts::add);
             }
             if (hostOf(node, hosts).isEmpty()) {
                 problems.add("node " + node.description().hostname()

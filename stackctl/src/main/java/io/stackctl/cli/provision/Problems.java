@@ -26,6 +26,10 @@ final class Problems {
         add(host.name() + ": " + problem);
     }
 
+    void addAll(Problems other) {
+        messages.addAll(other.messages);
+    }
+
     void requireNone() throws CommandException {
         if (!messages.isEmpty()) {
             throw CommandException.error(String.join("\n", messages) + "\nNothing was changed.");

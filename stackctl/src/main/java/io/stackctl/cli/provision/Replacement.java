@@ -4,6 +4,7 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.SwarmClient;
 import io.stackctl.cli.client.call.ManagerLabels;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.VolumeStandby;
 import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
@@ -65,7 +66,10 @@ record Replacement(Host host, Node old, List<VolumeState> volumes) {
         String id = old.id().value();
         if (host.facts().hasVolume(volume.name())) {
             return "stackctl volume move --use-existing --from " + id + " " + volume.name() + " "
-                    + host.facts().hostname();
+                    + host.facts().hostname() + " (if the volume of that name on this host has the latest data)";
+        }
+        if (volume.standby().filter(VolumeStandby::hasUsableCopy).isPresent()) {
+            return "stackctl volume promote " + volume.name();
         }
         boolean hasOtherCopies =
                 volume.copies().stream().filter(VolumeState.Copy::isCurrent).count() > 1;

@@ -93,7 +93,7 @@ record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, 
      * Logs in to every other node if their firewalls are to be opened. Otherwise one node is enough to test a new host's
      * ufw. Nodes whose saved login does not work for this user are left out.
      */
-    private List<Host> logInToPeers() throws InterruptedException {
+    private List<Host> logInToPeers() throws CommandException, InterruptedException {
         boolean needsAll = setup.firewall().opensNodePorts();
         if (!needsAll && hosts.stream().noneMatch(host -> host.facts().hasUfw())) {
             return List.of();
@@ -102,7 +102,10 @@ record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, 
         for (var node : cluster.readyNodes()) {
             boolean isWanted = needsAll || (peers.isEmpty() && node.role() == Node.Role.MANAGER);
             if (isWanted && hosts.stream().noneMatch(host -> host.is(node))) {
-                setup.logins().inspectIfReachable(node).ifPresent(peers::add);
+                setup.logins()
+                        .inspectByLabels(node, new Problems())
+                        .filter(peer -> peer.is(node))
+                        .ifPresent(peers::add);
             }
         }
         return peers;
@@ -119,6 +122,10 @@ record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, 
     }
 
     private List<String> notes(List<String> added, List<String> allAddresses, List<Host> peers) {
+        var newHosts = hosts.stream().filter(host -> !host.facts().isMember()).toList();
+        if (newHosts.isEmpty()) {
+            return problems.warnings();
+        }
         var notes = new ArrayList<String>();
         if (!setup.firewall().opensNodePorts()) {
             notes.add(NodeAddresses.firewallRules(allAddresses, List.of()));
@@ -129,7 +136,7 @@ record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, 
             notes.add("Firewalls other than ufw must allow " + String.join(", ", HostRequirements.PORTS)
                     + " between all nodes.");
         }
-        notes.addAll(setup.firewall().advice(hosts, cluster.publishedPorts()));
+        notes.addAll(setup.firewall().advice(newHosts, cluster.publishedPorts()));
         if (added.stream().anyMatch(NodeAddresses::isPublic)) {
             notes.add(
                     "WARNING: the nodes use public addresses. Container traffic between them is encrypted only on networks with the encrypted option.");

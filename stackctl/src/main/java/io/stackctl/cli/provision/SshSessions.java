@@ -2,6 +2,7 @@ package io.stackctl.cli.provision;
 
 import io.stackctl.cli.client.call.ManagerLabels;
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.client.connection.SshLogin;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
@@ -67,15 +68,36 @@ public final class SshSessions implements AutoCloseable {
         return hosts;
     }
 
-    /** Returns empty unless the login in the node's label works and leads to that node. */
-    Optional<Host> inspectIfReachable(Node node) throws InterruptedException {
-        var login = HostAddress.parse(node.labels().getOrDefault(ManagerLabels.SSH, ""));
-        if (!(login.orElse(HostAddress.DEFAULT) instanceof HostAddress.Ssh address)) {
+    /**
+     * Logs in as the node's labels say, which may lead to another host by now. The saved login may be someone else's, so the
+     * second attempt uses the node's address with the user and port of the current context.
+     */
+    Optional<Host> inspectByLabels(Node node, Problems problems) throws CommandException, InterruptedException {
+        var failures = new Problems();
+        var host = attempt(node.labels().getOrDefault(ManagerLabels.SSH, ""), failures);
+        String address = node.labels().get(ManagerLabels.ADDRESS);
+        if (host.isEmpty() && address != null && context.host() instanceof HostAddress.Ssh own) {
+            String login = SshLogin.of(own, context.environment()).onHost(address);
+            if (!login.equals(node.labels().get(ManagerLabels.SSH))) {
+                host = attempt(login, failures);
+            }
+        }
+        if (host.isEmpty()) {
+            problems.addAll(failures);
+        }
+        return host;
+    }
+
+    private Optional<Host> attempt(String login, Problems problems) throws InterruptedException {
+        if (login.isEmpty()) {
             return Optional.empty();
         }
-        return inspect(List.of(address), new Problems()).stream()
-                .filter(host -> host.is(node))
-                .findFirst();
+        try {
+            return inspect(parse(List.of(login)), problems).stream().findFirst();
+        } catch (CommandException invalid) {
+            problems.add(String.valueOf(invalid.getMessage()));
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -127,7 +127,13 @@ final class FakeHosts implements AutoCloseable {
     }
 
     SshSessions logins() {
-        return new SshSessions(context, address -> host(address.destination()));
+        return new SshSessions(context, address -> {
+            var host = hosts.get(address.host().replace(".example.com", ""));
+            if (host == null) {
+                throw CommandException.error("cannot resolve " + address.host());
+            }
+            return host;
+        });
     }
 
     /** Runs the command that the message recommends on the host, and returns its output. It must succeed. */

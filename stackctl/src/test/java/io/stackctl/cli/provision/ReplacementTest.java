@@ -120,6 +120,8 @@ class ReplacementTest {
 
     @Test
     void eachVolumeOfTheOldNodeIsListedWithItsRemedy() throws Exception {
+        addVolume("copied", "old-c");
+        hosts.volumes.getVolumesBuilder(0).getStandbyBuilder().setState("ready");
         addVolume("lost", "old-c");
         addVolume("shards", "a", "old-c");
         addVolume("kept", "old-c");
@@ -127,6 +129,7 @@ class ReplacementTest {
         hosts.host("c").facts = "volume=kept";
         assertThat(hosts.add("c", ""))
                 .contains(
+                        "volume promote copied",
                         "backup restore lost",
                         "backup restore --from old-c shards",
                         "volume move --use-existing --from old-c kept c")

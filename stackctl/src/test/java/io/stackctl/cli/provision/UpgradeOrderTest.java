@@ -48,6 +48,14 @@ class UpgradeOrderTest {
     }
 
     @Test
+    void aNodeWithATeammatesAliasIsReachedAtItsPublicAddress() throws Exception {
+        var labels = Map.of(ManagerLabels.SSH, "ssh://alias", ManagerLabels.ADDRESS, "d.example.com");
+        hosts.nodes.computeIfPresent("d", (_, node) -> node.with(labels, Instant.EPOCH));
+        upgrade();
+        assertThat(hosts.changes).contains("install d");
+    }
+
+    @Test
     void theUserGetsAccessEvenIfNoNodeNeedsTheUpgrade() throws Exception {
         hosts.host("b").sudo = true;
         upgrade();

@@ -29,8 +29,12 @@ public record VolumeStandby(
         return state.equals("ready");
     }
 
+    public boolean hasUsableCopy() {
+        return isReady() || state.equals("stale");
+    }
+
     /** Whether a drain will move the volume: there is a usable copy, or nothing prevents one. */
     public boolean canSwitch() {
-        return isReady() || state.equals("stale") || (error.isEmpty() && !state.equals("unused"));
+        return hasUsableCopy() || (error.isEmpty() && !state.equals("unused"));
     }
 }

@@ -68,7 +68,7 @@ public final class CreateClusterCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS.number();
             }
         }
-        context.printNotice("Created the cluster and the context " + name + ". Running stackctl doctor.");
+        context.printNotice("The cluster and the context " + name + " are set up. Running stackctl doctor.");
         int code = new DoctorCommand(context.inContext(name)).call();
         context.printNotice(
                 "Next, run `stackctl deploy --project` in a Compose project, and set up backups with `stackctl backup repository add`. The guide is docs/production.md.");
