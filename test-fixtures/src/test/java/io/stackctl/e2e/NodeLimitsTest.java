@@ -141,7 +141,12 @@ class NodeLimitsTest {
                 succeed("node", "update", "--availability", "active", node);
             }
 
-            awaitTasks("limited", "rate limit is reached (toomanyrequests: pull rate limit)");
+            // The containerd image store sends a HEAD request, whose response has no text to quote.
+            boolean containerdStore =
+                    "overlayfs".equals(SHARED.engine().client().infoCmd().exec().getDriver());
+            awaitTasks(
+                    "limited",
+                    "rate limit is reached (" + (containerdStore ? "" : "toomanyrequests: pull rate limit)"));
             registry.responds();
             Await.until(
                     "the replacement runs", LIMIT, () -> running("limited_app").size() == 1);

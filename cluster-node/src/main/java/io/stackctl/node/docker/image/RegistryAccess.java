@@ -29,8 +29,8 @@ public final class RegistryAccess {
             "incorrect username or password",
             "403 forbidden");
 
-    /** The registry protocol's error code, followed by the registry's own text: {@code denied: denied}. */
-    private static final Pattern DENIED = Pattern.compile("(?:^|[:\\n]\\s*)denied: ");
+    /** The registry protocol's error code, followed by the registry's own text, or the status of a response without a body. */
+    private static final Pattern DENIED = Pattern.compile("(?:^|[:\\n]\\s*)denied: |request to \\S+: 40[13]\\b");
 
     /** Matches credentials to redact, because a registry or its proxy may echo them in an error message. */
     private static final Pattern CREDENTIALS =

@@ -23,6 +23,7 @@ class RateLimitsTest {
         "toomanyrequests: slow down, true",
         "error from registry: You have reached your unauthenticated pull rate limit., true",
         "error from registry: Rate exceeded, true",
+        "unexpected status from HEAD request to https://registry.example/v2/app/manifests/1: 429, true",
         "manifest for team/rate-limiter:1 not found, false"
     })
     void rateLimitsAreRecognizedWithBothImageStores(String message, boolean limited) {

@@ -20,6 +20,7 @@ class RegistryAccessTest {
                 "denied: Your authorization token has expired. Reauthenticate and try again.",
                 "pull access denied for app, repository does not exist or may require 'docker login'",
                 "no basic auth credentials",
+                "unexpected status from HEAD request to https://registry.example/v2/app/manifests/1: 401",
                 "unexpected status from HEAD request to https://registry.example/v2/app/manifests/1: 403 Forbidden"
             })
     void aClientThatIsNotLetInNeedsALogin(String text) {
