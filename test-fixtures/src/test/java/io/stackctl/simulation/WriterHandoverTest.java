@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A volume passes from one service to another. {@link OneWriter} and {@link DataLedger} check every start. */
 class WriterHandoverTest {
@@ -135,6 +137,34 @@ class WriterHandoverTest {
         steps.deploy("postgres broken:2" + volume);
 
         assertThat(tasks("a_db")).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data", "data:/elsewhere"})
+    void aDeployOfOtherServicesCannotKeepBothSidesOfAnUnfinishedRename(String mount) {
+        steps.deploy(DB);
+        steps.begin("postgres good:2 replicas=1 volume=" + mount);
+
+        assertThat(steps.refused(deploy(false, OnFailure.PAUSE, "web good:3")))
+                .containsOnlyOnce("would write")
+                .contains("\"a_postgres\" would write volume a_data");
+    }
+
+    @Test
+    void aDeployWithoutPruneCannotInterruptTheHandoverToAnExistingService() {
+        steps.deploy(DB, "postgres good:2 replicas=1");
+        String successor = "postgres good:2 replicas=1 volume=data";
+        steps.begin(successor);
+
+        assertThat(steps.refused(deploy(false, OnFailure.PAUSE, successor))).contains("would write volume a_data");
+    }
+
+    @Test
+    void servicesThatSharedAVolumeMayBothBeLeftOver() {
+        steps.deploy(DB, "worker good:2 replicas=1 volume=data");
+        steps.begin("web good:3");
+
+        steps.accepted(deploy(false, OnFailure.PAUSE, "web good:4"));
     }
 
     private static OperatorCommand deploy(boolean prune, OnFailure onFailure, String service) {
