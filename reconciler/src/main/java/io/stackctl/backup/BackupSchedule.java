@@ -159,7 +159,46 @@ public final class BackupSchedule {
                                 .flatMap(stack -> stack.current().stream())
                                 .anyMatch(revision -> revision.at().isAfter(last)))
                 .map(last -> last.plus(MIN_DEPLOY_BACKUP_INTERVAL))
+                .filter(afterDeploy -> status.due().filter(afterDeploy::isAfter).isEmpty())
                 .or(status::due);
+    }
+
+    /**
+     * Makes the backups of the cluster state due if the changes leave an old copy of a volume behind. A cluster that is
+     * restored from an earlier state would use that copy.
+     */
+    public static List<Change> afterRelocation(ClusterState before, List<Change> changes, Instant now) {
+        if (changes.stream()
+                .noneMatch(change -> change instanceof Change.PutVolume(var volume) && retiresCopy(before, volume))) {
+            return List.of();
+        }
+        var due = new ArrayList<Change>();
+        for (BackupStatus status : before.backupStatuses()) {
+            if (status.subject().kind() == Kind.CLUSTER && status.due().isPresent()) {
+                due.add(new Change.PutBackupStatus(new BackupStatus(
+                        status.repository(),
+                        status.subject(),
+                        status.stack(),
+                        status.schedule(),
+                        Optional.of(now),
+                        status.lastSuccess(),
+                        status.failure())));
+            }
+        }
+        return due;
+    }
+
+    private static boolean retiresCopy(ClusterState before, LocalVolume volume) {
+        return VolumeCopy.volume(before, volume.name()).nodes().stream()
+                .anyMatch(node -> volume.copies().get(node) == LocalVolume.Copy.RETIRED);
+    }
+
+    /** A backup of the cluster state lacks the relocations after its start. */
+    private static boolean becameDueDuring(BackupStatus status, Instant startedAt, Instant now) {
+        return status.subject().kind() == Kind.CLUSTER
+                && status.due()
+                        .filter(due -> due.isAfter(startedAt) && !due.isAfter(now))
+                        .isPresent();
     }
 
     /** Records the result of an attempt. {@code error} is empty if it succeeded. */
@@ -177,7 +216,7 @@ public final class BackupSchedule {
                         status.subject(),
                         status.stack(),
                         status.schedule(),
-                        error.isEmpty() ? job.next(now) : status.due(),
+                        error.isEmpty() && !becameDueDuring(status, startedAt, now) ? job.next(now) : status.due(),
                         error.isEmpty() ? Optional.of(startedAt) : status.lastSuccess(),
                         error.map(text -> new BackupStatus.Failure(
                                 now,

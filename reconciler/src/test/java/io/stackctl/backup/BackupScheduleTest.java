@@ -413,6 +413,26 @@ class BackupScheduleTest {
         }
     }
 
+    @Test
+    void theStateIsSavedAfterARelocationEvenIfABackupWasRunning() {
+        repository("offsite", Optional.empty());
+        deploy(Map.of());
+        var jobs = BackupJob.all(state).stream()
+                .filter(job -> job.source().kind() == Kind.CLUSTER)
+                .toList();
+        apply(BackupSchedule.recordResult(state, jobs.getFirst(), at(0), at(0), Optional.empty()));
+        var volume = state.volumes().get("data").orElseThrow();
+        apply(BackupSchedule.afterRelocation(state, List.of(new Change.PutVolume(volume)), at(1)));
+        assertThat(BackupSchedule.due(state, jobs, at(2))).isEmpty();
+
+        apply(BackupSchedule.afterRelocation(state, List.of(new Change.PutVolume(volume.retiredOn(NODE))), at(2)));
+        apply(BackupSchedule.recordResult(state, jobs.getFirst(), at(1), at(3), Optional.empty()));
+        assertThat(BackupSchedule.due(state, jobs, at(3))).isEqualTo(jobs);
+
+        apply(BackupSchedule.recordResult(state, jobs.getFirst(), at(3), at(4), Optional.empty()));
+        assertThat(BackupSchedule.due(state, jobs, at(4))).isEmpty();
+    }
+
     private static Instant at(int minute) {
         return START.plus(Duration.ofMinutes(minute));
     }

@@ -32,6 +32,7 @@ import io.stackctl.wire.proto.RestoreOptionsMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -109,11 +110,13 @@ public final class ClusterRestore {
                     List.of(new Change.PutSettings(settings(cluster.state().settings(), options))));
             var self = cluster.self();
             var identity = new NodeIdentity(label.cluster(), self.id(), self.incarnation(), listenAddress, address);
+            var warnings = new ArrayList<>(cluster.standbyWarnings());
+            recovery.ifPresent(found -> warnings.addAll(found.warnings()));
             return new RestoreResult(
                     identity,
                     label,
                     cluster,
-                    recovery.map(RepositoryRecovery::warnings).orElse(List.of()),
+                    warnings,
                     recovery.map(RepositoryRecovery::sources).orElse(List.of()),
                     AbsentVolumes.withoutBackup(cluster.state()));
         } catch (RestoredState.NotInBackup | DecodeException unknown) {

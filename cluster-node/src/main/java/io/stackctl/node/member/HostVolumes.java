@@ -41,6 +41,7 @@ final class HostVolumes {
     static RestoreResult guard(ClusterState saved, RestoreResult restored, UsedVolumes used)
             throws IOException, RuntimeFailure {
         var host = new HostVolumes(saved, restored.cluster(), used);
+        host.warnings.addAll(restored.warnings());
         for (VolumeCopy copy : AbsentVolumes.mountedCopies(saved)) {
             host.check(copy);
         }

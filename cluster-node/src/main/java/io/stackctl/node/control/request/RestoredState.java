@@ -2,6 +2,7 @@ package io.stackctl.node.control.request;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.NodesNamed;
@@ -10,6 +11,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.node.limits.DisasterRecoveryLimits;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,6 +71,7 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
         var state = backup.with(List.of(new Change.PutNode(self)))
                 .with(ForceNewCluster.removalChanges(backup, removedNodes, now))
                 .with(resetTasks(backup, self.id(), now))
+                .with(backup.volumes().values().map(RestoredState::resetVolume).toList())
                 .restoredAs(
                         new Revision(backup.revision().value() + DisasterRecoveryLimits.RESTORE_REVISION_BUMP),
                         backup.at());
@@ -122,6 +125,32 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
             }
         }
         return changes;
+    }
+
+    /**
+     * The disks have changed since the backup. A transfer may have completed, so its target must not be overwritten, and the
+     * recorded standby copy has been replaced.
+     */
+    private static Change resetVolume(LocalVolume saved) {
+        LocalVolume volume =
+                saved.with(Optional.empty()).withStandby(saved.standby().map(_ -> StandbyState.EMPTY));
+        for (var copy : saved.copies().entrySet()) {
+            if (copy.getValue() == LocalVolume.Copy.INCOMPLETE) {
+                volume = volume.with(copy.getKey(), LocalVolume.Copy.RETIRED);
+            }
+        }
+        return new Change.PutVolume(volume);
+    }
+
+    /** Names the volumes that may have failed over after the backup. */
+    public List<String> standbyWarnings() {
+        return state.volumes()
+                .values()
+                .filter(volume -> volume.standby().isPresent())
+                .map(
+                        volume -> "volume " + volume.name()
+                                + " had a standby, so another node may have newer data, which is kept but not used; see docs/standby.md#after-a-cluster-restore")
+                .toList();
     }
 
     private static List<Node> managers(ClusterState state) {

@@ -54,7 +54,7 @@ public record SyncCommands(
             SyncStore.requireValidName(name);
         }
         var leader = new RelayTunnel(stream);
-        SyncStore store = SyncStore.of(engine, node);
+        SyncStore store = SyncStore.of(engine, node).inLine(command.getLine());
         switch (command.getKindCase()) {
             case SEND -> send(new SyncSource(runtime, engine, used, cache), volumes, command.getSend(), leader);
             case RECEIVE -> receive(new SyncTarget(store, cache, volumes, command.getReceive()), leader);

@@ -2,6 +2,7 @@ package io.stackctl.node.volume.manager;
 
 import io.grpc.Context;
 import io.grpc.StatusException;
+import io.stackctl.backup.BackupSchedule;
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
@@ -14,6 +15,7 @@ import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.plan.Planned;
 import io.stackctl.volume.VolumeOperations;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -57,8 +59,12 @@ public record ChangeVolumes(
     @Override
     public Planned<Revision> plan(ClusterState state, Context context) {
         return switch (operation.apply(state, context.now())) {
-            case VolumeOperations.Outcome.Accepted(var changes) ->
-                new Planned.Accepted<>(changes, revision -> revision);
+            case VolumeOperations.Outcome.Accepted(var changes) -> {
+                var all = new ArrayList<>(changes);
+                // Backup schedules follow the wall clock.
+                all.addAll(BackupSchedule.afterRelocation(state, changes, Instant.now()));
+                yield new Planned.Accepted<>(all, revision -> revision);
+            }
             case VolumeOperations.Outcome.Refused(var message) ->
                 new Planned.Refused<>(RequestError.of(RequestError.Kind.CONFLICT, message));
         };

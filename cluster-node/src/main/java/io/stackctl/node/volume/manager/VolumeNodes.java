@@ -77,6 +77,11 @@ public final class VolumeNodes {
         if (command.hasSync() && session.maxLogFormat() < SYNC_FORMAT) {
             throw new SyncImpossible("the daemon on node " + hostname + " is too old to copy a volume that is in use");
         }
+        if (command.hasSync()) {
+            command.getSyncBuilder()
+                    .setLine(
+                            publisher.state().settings().backupLines().current().toEpochMilli());
+        }
         var id = UUID.randomUUID().toString();
         // Also check that the node's session is still open, because the command stream does not detect a network
         // partition.

@@ -28,6 +28,11 @@ public record SyncStore(EngineVolumes engine, Path root) {
                 Scratch.lastingDirectory(engine).resolve("stackctl-standby").resolve(node.value()));
     }
 
+    /** A restored cluster gets its own directory, because the existing copies may be newer than its volumes. */
+    public SyncStore inLine(long line) {
+        return line == 0 ? this : new SyncStore(engine, root.resolveSibling(root.getFileName() + "-" + line));
+    }
+
     public static void requireValidName(String volume) throws IOException {
         if (!NAME.matcher(volume).matches()) {
             throw new IOException("invalid volume name: " + volume);

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
@@ -94,5 +96,25 @@ class RestoredStateTest {
         assertThat(accepted.reply().apply(new Revision(43)))
                 .extracting(Node::id)
                 .containsExactly(new NodeId("m2"));
+    }
+
+    @Test
+    void noCopyThatMayBeNewerThanTheBackupCountsAsDisposable() throws Exception {
+        var target = new NodeId("w1");
+        var standby = StandbyState.EMPTY.withCopy(Optional.of(new StandbyState.Copy("c", "w1", NOW, false)));
+        var moving = LocalVolume.named("data")
+                .with(ASKED, LocalVolume.Copy.CURRENT)
+                .with(target, LocalVolume.Copy.INCOMPLETE)
+                .with(Optional.of(new LocalVolume.Transfer("t", Optional.of(ASKED), target, NOW)))
+                .withStandby(Optional.of(standby));
+
+        var restored = RestoredState.of(
+                backup().with(new Change.PutVolume(moving)), Optional.empty(), ASKED, "192.0.2.9:2377", NOW);
+
+        var volume = restored.state().volumes().get("data").orElseThrow();
+        assertThat(volume.copies()).containsEntry(target, LocalVolume.Copy.RETIRED);
+        assertThat(volume.transfer()).isEmpty();
+        assertThat(volume.standby()).contains(StandbyState.EMPTY);
+        assertThat(restored.standbyWarnings()).singleElement().asString().contains("volume data", "newer data");
     }
 }

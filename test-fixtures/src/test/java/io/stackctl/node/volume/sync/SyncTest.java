@@ -263,6 +263,19 @@ class SyncTest {
         assertThat(kept).map(target::read).containsExactly("old", "old");
     }
 
+    @Test
+    void aRestoredClusterCannotReachTheCopiesOfItsPredecessor() throws Exception {
+        sync("1", "");
+        SyncStore restored = store.inLine(1_800_000_000_000L);
+
+        assertThat(restored.volumes()).isEmpty();
+        restored.discard("data");
+        restored.spare("data", List.of()).unseal();
+
+        install(store.inLine(0), "1");
+        assertRows("one");
+    }
+
     private void editFirstOffer(UnaryOperator<SyncOffer.Builder> edit) {
         var edited = new AtomicBoolean();
         link = message -> edited.getAndSet(true)
