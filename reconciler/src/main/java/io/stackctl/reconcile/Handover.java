@@ -1,11 +1,14 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
+import io.stackctl.volume.VolumeMount;
 
 /*
  * A slot is replaced the same way for an update, a rollback, a drain or a lost node: a new task is created next to the
@@ -46,10 +49,20 @@ final class Handover {
         if (next.node().isEmpty()) {
             return Addresses.mustWaitFor(draft, next, old);
         }
-        if (Leases.holdsLeaseOnLostNode(draft, old)) {
+        if (Leases.holdsLeaseOnLostNode(draft, old) && !usesForgottenVolume(draft, old)) {
             Leases.wakeAtExpiry(draft, service, old);
             return false;
         }
         return draft.isLost(old.node()) || next.phase().compareTo(Phase.READY) >= 0;
+    }
+
+    /** Such a task must not continue if its node returns, because other services may already use the new volume. */
+    private static boolean usesForgottenVolume(TickDraft draft, Task task) {
+        NodeId node = task.node().orElseThrow();
+        return draft.state().settings().waitsForVolumes()
+                && VolumeMount.of(draft.spec(task), task.slot()).stream()
+                        .filter(VolumeMount::pinsToNode)
+                        .flatMap(mount -> draft.state().volumes().get(mount.name()).stream())
+                        .anyMatch(volume -> volume.copies().get(node) == LocalVolume.Copy.RETIRED);
     }
 }

@@ -65,9 +65,10 @@ final class Starter implements Stage {
             draft.wakeAt(service, task.notBefore());
         } else if (leaseHolder.isPresent() && draft.isLost(leaseHolder.get().node())) {
             markWaiting(draft, service, task, Leases.waitReason(draft, leaseHolder.get()));
-        } else if (leaseHolder.isPresent()) {
-            return; // Its agent will report when it ends.
-        } else if (task.after().isPresent() ? isSlotFree(draft, place, task) : isScheduledOrOnlyTask(place, task)) {
+        } else if (leaseHolder.isPresent()
+                || !(task.after().isPresent() ? isSlotFree(draft, place, task) : isScheduledOrOnlyTask(place, task))) {
+            explainWaitForOldTask(draft, order, service, place, task);
+        } else {
             var obstacle = order.blockingDependency(service, place, task)
                     .map(Dependency::waitReason)
                     .or(() -> writers.waitReason(task))
@@ -78,6 +79,17 @@ final class Starter implements Stage {
                 var job = draft.spec(task).mode().job();
                 draft.put(clearWaiting(draft, task).withDesiredState(job ? Desired.COMPLETE : Desired.RUNNING));
             }
+        }
+    }
+
+    /** An old task that is stopping explains the wait by itself. One that is kept for a dependency does not. */
+    private static void explainWaitForOldTask(
+            TickDraft draft, StartOrder order, Service service, Place place, Task task) {
+        if (keepsOldTask(order, service, place)) {
+            order.blockingDependency(service, place, task)
+                    .ifPresent(dependency -> markWaiting(draft, service, task, dependency.waitReason()));
+        } else if (StartOrder.isBlocked(task) && task.waitsFor(WaitReason.Dependency.class)) {
+            draft.put(clearWaiting(draft, task));
         }
     }
 

@@ -81,10 +81,27 @@ public final class SlotHealth {
             return Optional.empty();
         }
         Duration doubled =
-                previous.map(crash -> lifetime(crash).multipliedBy(2)).orElse(MAX_PROBATION_AFTER_ONE_CRASH);
+                previous.map(crash -> timeToCrash(place, crash).multipliedBy(2)).orElse(MAX_PROBATION_AFTER_ONE_CRASH);
         Duration limit = restarts(task) > 1 ? Limits.RESTARTS_FORGIVEN_AFTER : MAX_PROBATION_AFTER_ONE_CRASH;
         return Optional.of(
                 Collections.min(List.of(doubled, limit)).plus(spec.update().monitor()));
+    }
+
+    /**
+     * A task whose start was never reported may still have run, for example during a leader change. The crash before it
+     * then shows how long the spec lasts. If the history has dropped that one, the time since the task was due is a bound.
+     */
+    private static Duration timeToCrash(Place place, Task crash) {
+        if (crash.status().runningSince().isPresent() || restarts(crash) == 0) {
+            return lifetime(crash);
+        }
+        Optional<Task> earlier = previousExit(place, crash);
+        if (earlier.isPresent()) {
+            Duration lasted = lifetime(earlier.get());
+            return lasted.compareTo(Limits.RESTARTS_FORGIVEN_AFTER) < 0 ? lasted : Duration.ZERO;
+        }
+        long sinceDue = Duration.between(crash.notBefore(), crash.status().at()).toMillis();
+        return Duration.ofMillis(Math.clamp(sinceDue, 0, MAX_PROBATION_AFTER_ONE_CRASH.toMillis() / 2));
     }
 
     /** A project's deploy starts a failed task again without counting a restart. */

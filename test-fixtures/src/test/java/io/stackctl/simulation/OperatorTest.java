@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A random operator issues every operation at any moment, on stacks that mix all features. It takes the same properties as {@link SimulationTest}.
@@ -97,6 +99,16 @@ class OperatorTest {
                 new Coverage());
 
         assertThat(world.coverage.counted()).containsKey("exit Failed");
+    }
+
+    /**
+     * 26164: a replacement waits for a dependency beside its old task. 46921: a crash is reported without the start before it.
+     * 51546: a leased task's node returns after {@code volume forget}.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {26_164, 46_921, 51_546})
+    void rareSequencesKeepThePromises(long seed) {
+        assertThat(failure(seed, OperatorScript.of(seed), new Coverage())).isEmpty();
     }
 
     @Test

@@ -29,9 +29,16 @@ public final class PartialStatus {
         }
         StackPhase phase = status.phase();
         if (phase == StackPhase.PAUSED
-                && pausedOutside
                 && included.stream().noneMatch(service -> explainsPause(service.service(), status, expected))) {
-            phase = status.rollbackReason().isPresent() ? StackPhase.ROLLED_BACK : StackPhase.SETTLED;
+            if (pausedOutside) {
+                phase = status.rollbackReason().isPresent() ? StackPhase.ROLLED_BACK : StackPhase.SETTLED;
+            } else {
+                // A skipped service was rolled back and failed the release, so the outcome must name it.
+                status.services().stream()
+                        .filter(service -> service.service().progress() instanceof Progress.RolledBack
+                                && !included.contains(service))
+                        .forEach(included::add);
+            }
         }
         return new StackStatus(
                 status.revision(),
