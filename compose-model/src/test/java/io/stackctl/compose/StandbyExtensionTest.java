@@ -3,9 +3,11 @@ package io.stackctl.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.convert.StackConverter;
+import io.stackctl.convert.StackExport;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +124,18 @@ class StandbyExtensionTest {
                         .getFirst()
                         .labels())
                 .containsKey(DATA);
+    }
+
+    @Test
+    void anExportKeepsThePoliciesAndTheLeaseOfAJob() {
+        var services = services(Reading.STACKCTL, FILE);
+        var stack = new StackSpec("demo", services, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+
+        assertThat(services(Reading.STACKCTL, StackExport.of(stack).file().toString()))
+                .zipSatisfy(services, (exported, original) -> {
+                    assertThat(exported.labels()).isEqualTo(original.labels());
+                    assertThat(exported.pace()).isEqualTo(original.pace());
+                });
     }
 
     private static String file(String service, String volume) {

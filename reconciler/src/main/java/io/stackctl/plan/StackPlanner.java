@@ -11,6 +11,7 @@ import io.stackctl.release.ReleaseOperation;
 import io.stackctl.release.Transition;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.standby.StandbyRemovals;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -171,6 +172,7 @@ public final class StackPlanner {
         var warnings = new ArrayList<>(NetworkPlanner.warnings(draft));
         warnings.addAll(SharedNames.warnings(draft));
         warnings.addAll(StandbyWarnings.of(draft, after));
+        warnings.addAll(StandbyRemovals.warnings(draft.state(), draft.changes));
         warnings.addAll(recurringWarnings(draft, after, placement));
         return warnings;
     }

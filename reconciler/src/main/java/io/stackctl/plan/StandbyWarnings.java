@@ -84,7 +84,7 @@ final class StandbyWarnings {
         if (!spec.mode().job() && spec.restart().condition() == Restart.Condition.NONE) {
             texts.add(
                     "service " + spec.name()
-                            + " is never restarted, so it may stay down after an outage despite its standby; give it a restart policy");
+                            + " is not restarted after a crash or a short reboot, despite its standby; give it a restart policy");
         }
     }
 }

@@ -8,8 +8,12 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.standby.StandbyPolicy;
+import io.stackctl.volume.VolumeMount;
 import java.util.Optional;
 
 /**
@@ -93,7 +97,7 @@ final class Restarter implements Stage {
         // Use the service's current restart policy, not that of the task's spec: the policy is updated in place.
         var spec = draft.spec(service);
         if (ended.phase() == Phase.ORPHANED) {
-            return Retry.canReschedule(spec.restart(), ended)
+            return Retry.canReschedule(spec.restart(), ended) || standbyKeepsItRunning(draft, spec, ended)
                     ? Optional.of(TaskFactory.nextAttempt(draft, service, ended, after, draft.now(), attempts))
                     : Optional.empty();
         }
@@ -106,6 +110,14 @@ final class Restarter implements Stage {
                         retry.notBefore(),
                         BrokenSlots.attemptsAfter(place, ended, retry.attempts())
                                 .early(attempts.early())));
+    }
+
+    /** The lease that a standby adds must not stop a service for good, nor may the loss of its node or engine. */
+    private static boolean standbyKeepsItRunning(TickDraft draft, ServiceSpec spec, Task orphan) {
+        return SlotHealth.isLongRunning(spec)
+                && !VolumeMount.isOneOff(spec)
+                && (spec.labels().containsKey(StandbyPolicy.WRITER_LABEL)
+                        || StandbyRecords.mountsStandbyVolume(draft, spec, orphan.slot()));
     }
 
     /**

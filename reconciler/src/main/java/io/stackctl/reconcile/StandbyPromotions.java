@@ -2,6 +2,7 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.release.run.RunTemplates;
@@ -42,13 +43,15 @@ final class StandbyPromotions implements Stage {
 
     private static boolean hasLostSource(TickDraft draft, LocalVolume volume) {
         return volume.standby().isPresent()
-                && volume.nodes().stream().anyMatch(node -> draft.isLost(Optional.of(node)));
+                && volume.nodes().stream().anyMatch(node -> PromotionRules.hasFailed(draft.state(), node));
     }
 
     /** A failover loses writes, which is pointless while the services are stopped. */
     private static boolean mayFailOver(TickDraft draft, StandbyGroup group) {
         return group.policy().automatic()
-                && draft.isLost(group.source())
+                && group.source()
+                        .filter(node -> PromotionRules.hasFailed(draft.state(), node))
+                        .isPresent()
                 && group.completeCopy().isPresent()
                 && !group.isBusy()
                 && group.members().stream()
@@ -69,7 +72,7 @@ final class StandbyPromotions implements Stage {
         draft.requestAnotherSweep();
         var promotion = new Promotion(group.volumes());
         Instant waitEnds =
-                draft.lastContact(promotion.from()).plus(group.policy().nodeWait());
+                failedSince(draft, promotion.from()).plus(group.policy().nodeWait());
         Instant due = Collections.max(List.of(waitEnds, group.retryAt(StandbyState.Step.PROMOTION)));
         if (draft.now().isBefore(due)) {
             draft.wakeAt(due);
@@ -79,6 +82,12 @@ final class StandbyPromotions implements Stage {
             draft.put(promotion.begin(
                     draft.state(), true, group.policy().lease(), draft.ids().next(), draft.now()));
         }
+    }
+
+    private static Instant failedSince(TickDraft draft, NodeId node) {
+        return draft.isLost(Optional.of(node))
+                ? draft.lastContact(node)
+                : draft.state().nodes().get(node).orElseThrow().updatedAt();
     }
 
     private static void advance(TickDraft draft, Promotion promotion) {
@@ -112,13 +121,11 @@ final class StandbyPromotions implements Stage {
                         + VolumeReasons.name(state, promotion.to()));
             }
         }
-        if (promotion.stored().automatic() && !draft.isLost(Optional.of(promotion.from()))) {
+        if (promotion.stored().automatic() && !PromotionRules.hasFailed(state, promotion.from())) {
             return Optional.of(
                     "node " + VolumeReasons.name(state, promotion.from()) + " returned during the promotion");
         }
-        if (promotion.volumes().stream().anyMatch(volume -> !volume.restores().isEmpty())) {
-            return Optional.of("the cluster was restored during the promotion");
-        }
+
         if (!draft.now().isBefore(promotion.transfer().until())) {
             return Optional.of("the promotion did not finish in time");
         }

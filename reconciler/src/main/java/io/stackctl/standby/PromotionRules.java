@@ -6,6 +6,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.storage.VolumeRemedies;
+import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.volume.VolumeReasons;
 import java.time.Instant;
@@ -16,7 +17,17 @@ import java.util.stream.Stream;
 public final class PromotionRules {
     private PromotionRules() {}
 
-    /** Why the group does not fail over by itself from its lost node, even after its wait and its leases. */
+    /** Whether the node is down or removed, or its engine does not respond. */
+    public static boolean hasFailed(ClusterState state, NodeId id) {
+        Node node = state.nodes().get(id).orElse(null);
+        return node == null || isDown(node) || node.description().engine().isEmpty();
+    }
+
+    private static boolean isDown(Node node) {
+        return node.status().state() == Node.State.DOWN;
+    }
+
+    /** Why the group does not fail over by itself from its failed node, even after its wait and its leases. */
     public static Optional<String> againstAutomatic(
             ClusterState state, StandbyTargets targets, StandbyGroup group, Instant now) {
         Optional<StandbyState.Copy> copy = group.completeCopy();
@@ -26,9 +37,18 @@ public final class PromotionRules {
         if (group.foreignWriter().isPresent()) {
             return group.whyNotAutomatic();
         }
+        var promotion = new Promotion(group.volumes());
+        // Containers can outlive their engine. The agent ends a task once it knows that its process is gone.
+        if (promotion.tasks(state).stream()
+                .anyMatch(task -> task.node().equals(group.source()) && !VolumeOperations.isLost(state, task))) {
+            return Optional.of("its containers may still be running");
+        }
         // A node that is down accepts no writes, so waiting for it does not make the loss larger.
-        Instant lostAt =
-                group.source().flatMap(state.nodes()::get).map(Node::updatedAt).orElse(now);
+        Instant lostAt = group.source()
+                .flatMap(state.nodes()::get)
+                .filter(PromotionRules::isDown)
+                .map(Node::updatedAt)
+                .orElse(now);
         if (group.isStale(copy.get().dataAt(), lostAt)) {
             return Optional.of("its copy from " + StandbyText.time(copy.get().dataAt()) + " is older than max_age");
         }
@@ -36,7 +56,7 @@ public final class PromotionRules {
         if (!targets.isEligible(group, target)) {
             return Optional.of(StandbyText.cannotRun(state, target));
         }
-        return group.policy().lease() ? new Promotion(group.volumes()).unfencedWriter(state) : Optional.empty();
+        return group.policy().lease() ? promotion.unfencedWriter(state) : Optional.empty();
     }
 
     static Outcome beginManually(ClusterState state, String name, boolean force, String id, Instant now) {

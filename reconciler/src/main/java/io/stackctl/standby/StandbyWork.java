@@ -106,7 +106,7 @@ public final class StandbyWork {
         return names;
     }
 
-    /** After a cluster restore, the record may be too old to name the node that has the standby. */
+    /** After a recovery from a manager that lagged, the record may be too old to name the node that has the standby. */
     private static boolean mayHaveNoOtherCopy(ClusterState state, LocalVolume volume) {
         return volume.standby().isPresent()
                 && (!volume.restores().isEmpty() || volume.nodes().stream().noneMatch(state.nodes()::contains));

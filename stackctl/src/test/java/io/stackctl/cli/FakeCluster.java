@@ -11,6 +11,7 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.client.state.StackStatus;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
@@ -135,6 +136,8 @@ public final class FakeCluster implements AutoCloseable {
     final AtomicInteger execCalls = new AtomicInteger();
 
     volatile boolean execHangs;
+
+    volatile List<Node> nodes = List.of(Samples.NODE_B, Samples.NODE_A);
 
     final FakeDisaster disaster = new FakeDisaster();
     final FakeDaemon daemon = new FakeDaemon(disaster);
@@ -390,8 +393,8 @@ public final class FakeCluster implements AutoCloseable {
             respond(
                     to,
                     ListNodesReply.newBuilder()
-                            .addNodes(NodeCodec.toMessage(Samples.NODE_B))
-                            .addNodes(NodeCodec.toMessage(Samples.NODE_A))
+                            .addAllNodes(
+                                    nodes.stream().map(NodeCodec::toMessage).toList())
                             .setSelf("id-node-a")
                             .setLeader("id-node-a")
                             .addNeedingRotation("id-node-b")

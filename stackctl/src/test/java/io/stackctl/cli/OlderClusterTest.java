@@ -87,4 +87,15 @@ class OlderClusterTest {
                         .code())
                 .isZero();
     }
+
+    @Test
+    void aStandbyIsRefusedAlthoughItIsOnlyALabel() throws IOException {
+        var file = file(PLAIN + "    volumes: [data:/data]\nvolumes: {data: {x-standby: {lease: false}}}\n");
+
+        var deploy = CommandRun.of(cluster, "deploy", "-d", "-c", file, "demo");
+
+        assertThat(deploy.err()).contains("x-standby needs a newer daemon on every manager");
+        assertThat(deploy.code()).isEqualTo(1);
+        assertThat(cluster.deploys).isEmpty();
+    }
 }

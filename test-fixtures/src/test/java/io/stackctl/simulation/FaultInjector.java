@@ -185,11 +185,16 @@ final class FaultInjector {
             return;
         }
         world.coverage.hit(Fault.ENGINE_LOST);
-        engine = NodeBuilder.withSharedVolumes(node).description().engine().or(() -> engine);
         boolean leased = agent.containers.values().stream().anyMatch(container -> container.lease.isPresent());
-        agent.engine.falls(!leased && world.chance(0.5));
+        stopEngine(node, !leased && world.chance(0.5), world.between(1_000, 80_000));
+    }
+
+    void stopEngine(Node node, boolean containersSurvive, Duration outage) {
+        Agent agent = Objects.requireNonNull(world.agents.get(node.id()));
+        engine = NodeBuilder.withSharedVolumes(node).description().engine().or(() -> engine);
+        agent.engine.falls(containersSurvive);
         describe(node.id(), Optional.empty());
-        world.after(world.between(1_000, 80_000), () -> {
+        world.after(outage, () -> {
             if (!agent.engine.responses) {
                 agent.engine.returns();
                 describe(node.id(), engine);

@@ -2,12 +2,16 @@ package io.stackctl.simulation;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.standby.StandbyGroups;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeOperations;
 import java.time.Instant;
@@ -34,6 +38,10 @@ final class RunsOnce implements Invariant {
                         service.progress() instanceof Progress.Rolling now ? now.startedAt() : service.updatedAt();
                 var latest = rolling.isAfter(service.updatedAt()) ? rolling : service.updatedAt();
                 requested.merge(service.id(), latest, (one, other) -> one.isAfter(other) ? one : other);
+            } else if (change instanceof Change.PutTask(var task)
+                    && task.phase() == Phase.ORPHANED
+                    && hasStandby(world, task)) {
+                requested.put(task.service(), world.now);
             } else if (change instanceof Change.PutVolume(var volume)
                     && !volume.restores().isEmpty()) {
                 VolumeOperations.tasks(world.state, volume.name(), volume::awaitsRestore)
@@ -48,6 +56,13 @@ final class RunsOnce implements Invariant {
                         .forEach(task -> requested.put(task.service(), world.now));
             }
         }
+    }
+
+    private static boolean hasStandby(World world, Task task) {
+        return StandbyGroups.of(world.state).stream()
+                .flatMap(group -> group.members().stream())
+                .anyMatch(member ->
+                        member.key().service().equals(task.service()) && SlotHealth.isLongRunning(member.spec()));
     }
 
     @Override

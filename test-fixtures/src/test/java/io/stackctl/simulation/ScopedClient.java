@@ -23,12 +23,14 @@ import io.stackctl.spec.Namespace;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.proto.DeployRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Sends the requests of a client with the deploy role through the real handlers and the control loop's checks. It skips the check of
@@ -106,6 +108,11 @@ final class ScopedClient {
                 var spec = service.build();
                 var volume = new MountSpec.Volume(
                         Optional.of(name), "/data", true, false, Optional.empty(), labels, Optional.empty());
+                if (name.endsWith("_data")) {
+                    // The policy that risks the most, also for another stack's volume.
+                    spec = spec.withLabels(Immutable.sorted(
+                            Map.of(StandbyPolicy.LABEL + "/data", "interval=20s;failover=auto;wait=0s;lease=false")));
+                }
                 yield deploy(stack, spec.withContainer(spec.container().withMounts(List.of(volume))), List.of());
             }
             case ALIAS ->
@@ -160,9 +167,11 @@ final class ScopedClient {
     }
 
     private static ServiceSpec labeled(ServiceSpec spec, String stack) {
+        var labels = new TreeMap<>(spec.labels());
+        labels.putAll(labels(stack));
         return new ServiceSpec(
                 spec.name(),
-                labels(stack),
+                labels,
                 spec.container(),
                 spec.mode(),
                 spec.resources(),

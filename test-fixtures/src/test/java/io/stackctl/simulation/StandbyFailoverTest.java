@@ -10,6 +10,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.event.ClusterEvents;
+import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.plan.Planned;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
@@ -22,6 +23,7 @@ import io.stackctl.standby.StandbyWork;
 import io.stackctl.volume.VolumeOperations;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -354,8 +356,81 @@ class StandbyFailoverTest {
         assertThatThrownBy(() -> steps.begin(AUTO)).cause().hasMessageContaining("newer daemon");
     }
 
+    @Test
+    void aServiceWithoutARestartPolicyReturnsAfterItsLeaseHasStoppedIt() {
+        steps.deploy(AUTO + " no-restart");
+        NodeId home = home();
+        loseSource(25);
+        pass(60);
+
+        assertThat(steps.world.tasks()).map(Task::phase).contains(Phase.ORPHANED);
+        assertThat(running()).containsExactly(home);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeadEngineFailsOverOnlyIfItsContainersDiedWithIt(boolean containersSurvive) {
+        steps.deploy(AUTO + " no-restart");
+        NodeId expected = containersSurvive ? home() : status().node().orElseThrow();
+        stopEngine(containersSurvive, 90);
+        pass(60);
+        assertThat(running()).containsExactly(expected);
+
+        pass(60);
+        assertThat(running()).containsExactly(expected);
+    }
+
+    @Test
+    void anEngineThatReturnsWithinTheWaitKeepsItsVolume() {
+        steps.deploy(AUTO + ";wait=120s");
+        NodeId home = home();
+        stopEngine(false, 100);
+        pass(140);
+
+        assertThat(running()).containsExactly(home);
+    }
+
+    /** An isolated leader may renew its own leases until its successor is elected. */
+    @Test
+    void aNewLeaderCountsTheLeaseFromItsElection() {
+        steps.deploy(AUTO + ";wait=0s");
+        NodeId standby = status().node().orElseThrow();
+        loseSource(90);
+        pass(20);
+        steps.accepted(new OperatorCommand.ChangeLeader());
+        pass(31);
+        assertThat(volume().transfer()).isEmpty();
+        assertThat(running()).isEmpty();
+
+        pass(15);
+        assertThat(running()).containsExactly(standby);
+    }
+
+    /** Docker's CLI and stackctl 1.0.0 ignore the key, so they remove it without being asked. */
+    @Test
+    void aChangeThatRemovesTheStandbySaysSo() {
+        steps.deploy(AUTO);
+        Handlers handlers = steps.scenario.operator.handlers;
+        var planned = (Planned.Accepted) handlers.preview(ReleaseSteps.deploy(ReleaseSteps.file("a", PLAIN), 0));
+        assertThat(planned.plan().warnings()).singleElement().asString().contains("a_data loses its standby");
+
+        steps.world.invariants.removeIf(StackModel.class::isInstance);
+        var live = steps.world.service("a_db").orElseThrow();
+        ServiceSpec plain = state().spec(live).withLabels(new TreeMap<>(Map.of(Namespace.LABEL, "a")));
+        assertThat(RequestReader.warnings(
+                        handlers.query(handlers.dockerUpdate(live, plain)).orElseThrow()))
+                .singleElement()
+                .asString()
+                .contains("a_data loses its standby");
+    }
+
     private void loseSource(int seconds) {
         steps.accepted(new OperatorCommand.VolumeNodeDown(DATA, false, seconds));
+    }
+
+    private void stopEngine(boolean containersSurvive, int seconds) {
+        FaultInjector.ofFaults(steps.world, steps.world.now)
+                .stopEngine(state().nodes().get(home()).orElseThrow(), containersSurvive, Duration.ofSeconds(seconds));
     }
 
     private void promote(boolean force) {

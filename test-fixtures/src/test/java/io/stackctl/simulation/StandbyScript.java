@@ -25,7 +25,8 @@ final class StandbyScript {
 
     /** The modulus is prime, so that these seeds also get the variants that other remainders select. */
     static boolean appliesTo(long seed) {
-        return Math.floorMod(seed, 37L) == 5;
+        long remainder = Math.floorMod(seed, 37L);
+        return remainder == 5 || remainder == 23;
     }
 
     /** Sometimes leaves the key out, so that it is also added and removed. */

@@ -12,18 +12,17 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
-import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ServicePlans;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.standby.StandbyRemovals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /** Requests that create, update and remove individual services. Rules and messages follow Docker. */
 public final class ServiceRequests {
@@ -199,10 +198,10 @@ public final class ServiceRequests {
             case ServicePlans.Outcome.Refused(var reasons) ->
                 new Request.Planned.Refused<>(PlanRefusals.refusal(reasons));
             case ServicePlans.Outcome.Accepted accepted -> {
-                var warnings = Stream.concat(
-                                ServicePlans.warning(before, accepted).stream(),
-                                ServicePlans.dataLoss(before, accepted).stream().map(DataLoss::message))
-                        .toList();
+                var warnings = new ArrayList<String>();
+                ServicePlans.warning(before, accepted).ifPresent(warnings::add);
+                ServicePlans.dataLoss(before, accepted).forEach(loss -> warnings.add(loss.message()));
+                warnings.addAll(StandbyRemovals.warnings(before, accepted.changes()));
                 yield new Request.Planned.Accepted<>(
                         LoginChanges.addTo(before, accepted.changes(), logins),
                         revision -> new Result(
