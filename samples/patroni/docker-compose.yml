@@ -38,6 +38,7 @@ services:
     image: patroni:15
     user: postgres
     hostname: "postgres{{.Task.Slot}}"
+    init: true
     command:
       - sh
       - -eac

@@ -35,6 +35,7 @@ final class SoakImages {
 
     static final String POSTGRES_FILES = """
                 cp -aL --parents /usr/lib/postgresql/*/bin /usr/lib/postgresql/*/lib/*.so /usr/share/postgresql /image
+                rm -f /image/usr/lib/postgresql/*/lib/llvmjit.so  # It needs LLVM, and fails expensive queries without it.
                 ln -s /usr/lib/postgresql/* /image/postgres
                 echo postgres:x:999:999::/:/bin/sh >> /image/etc/passwd
                 echo postgres:x:999: >> /image/etc/group
