@@ -17,6 +17,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.standby.StandbyRemovals;
 import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
 import java.util.Comparator;
@@ -208,7 +209,7 @@ final class RevisionPlanner {
                 Optional.empty(),
                 context.origin());
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
-        return plan(from, from + 1);
+        return plan(from, from + 1, StandbyRemovals.warnings(state, draft.changes));
     }
 
     Planned plan(long from, long to) {

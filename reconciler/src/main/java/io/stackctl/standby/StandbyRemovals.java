@@ -16,6 +16,11 @@ public final class StandbyRemovals {
         for (Change change : changes) {
             if (change instanceof Change.PutSpec(var _, var spec)) {
                 VolumeMount.of(spec).forEach(mount -> names.add(mount.name()));
+            } else if (change instanceof Change.PutService(var service)
+                    && !service.removing()
+                    && before.specs().contains(service.spec())) {
+                // A rollback returns to a stored spec.
+                VolumeMount.of(before.spec(service)).forEach(mount -> names.add(mount.name()));
             }
         }
         List<StandbyGroup> groups = names.isEmpty() ? List.of() : StandbyGroups.located(before);

@@ -11,7 +11,9 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.event.ClusterEvents;
 import io.stackctl.node.control.api.RequestReader;
+import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.Planned;
+import io.stackctl.plan.StackRollback;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -422,6 +425,23 @@ class StandbyFailoverTest {
                 .singleElement()
                 .asString()
                 .contains("a_data loses its standby");
+    }
+
+    @Test
+    void aRollbackWarnsOnlyIfItRemovesTheStandby() {
+        steps.deploy(PLAIN);
+        steps.deploy(AUTO);
+        assertThat(rollbackWarnings()).singleElement().asString().contains("a_data loses its standby");
+
+        steps.deploy(MANUAL);
+        assertThat(rollbackWarnings()).isEmpty();
+    }
+
+    private List<String> rollbackWarnings() {
+        var context = new PlanContext(steps.world.now, steps.world.leader::newId, "user", "", Optional.empty());
+        return ((Planned.Accepted) StackRollback.plan(state(), "a", Optional.empty(), context))
+                .plan()
+                .warnings();
     }
 
     private void loseSource(int seconds) {
