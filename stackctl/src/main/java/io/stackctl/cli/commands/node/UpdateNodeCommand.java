@@ -90,10 +90,21 @@ public final class UpdateNodeCommand implements Callable<Integer> {
             labels.put(equals < 0 ? label : label.substring(0, equals), equals < 0 ? "" : label.substring(equals + 1));
         }
         try (var client = context.connect()) {
+            List<String> warnings =
+                    availability.equals(Optional.of(Node.Availability.DRAIN)) ? drainWarnings(client) : List.of();
             client.swarm().update(node, new SwarmClient.NodeUpdate(availability, role, labels, removeLabels, force));
             context.printLine(node);
+            warnings.forEach(warning -> context.printNotice("WARNING: " + warning));
             return (wait ? awaitDrained(client) : ExitCode.SUCCESS).number();
         }
+    }
+
+    private List<String> drainWarnings(ClusterClient client) throws ClusterException, InterruptedException {
+        var found = NodeNames.find(client.nodes(), node).only();
+        if (found.isEmpty() || found.get().status().state() == Node.State.DOWN) {
+            return List.of();
+        }
+        return DrainWarnings.of(client.tasksOn(List.of(found.get().id().value())));
     }
 
     private ExitCode awaitDrained(ClusterClient client) throws ClusterException, InterruptedException {

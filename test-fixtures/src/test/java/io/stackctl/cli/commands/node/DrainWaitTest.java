@@ -3,9 +3,11 @@ package io.stackctl.cli.commands.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.ProcessRun;
+import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.node.agent.ProcessCluster;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +67,36 @@ class DrainWaitTest {
         var drained = run("node update --availability drain --wait " + node());
         assertThat(drained.code()).as(drained.err()).isZero();
         assertThat(drained.err()).contains("is down, so stackctl is not waiting for it", "web (2)");
+    }
+
+    @Test
+    void aDrainNamesTheServicesThatStayDownAndHowToStartThem() throws Exception {
+        for (var options : List.of(
+                "--name web",
+                "--name once --restart-condition none",
+                "--name app --restart-condition none --label io.stackctl.lifecycle=compose")) {
+            var created = run("service create --update-monitor 1ms " + options + " alpine sleep 100");
+            assertThat(created.code()).as(created.err()).isZero();
+        }
+
+        var drained = run("node update --availability drain " + node());
+
+        assertThat(drained.code()).as(drained.err()).isZero();
+        assertThat(drained.err())
+                .contains("stops the tasks of once", "stops the tasks of app")
+                .doesNotContain("web");
+        Await.until(
+                "both have stopped",
+                () -> run("service ps --format {{.CurrentState}} once app")
+                        .out()
+                        .lines()
+                        .allMatch(state -> state.startsWith("Shutdown")));
+        run("node update --availability active " + node());
+        for (var remedy : List.of("service update", "start")) {
+            var started = ProcessRun.of(cluster, PrintedCommand.in(drained.err(), remedy));
+            assertThat(started.code()).as(started.err()).isZero();
+        }
+        assertThat(run("service ls --format {{.Replicas}}").out().lines()).containsOnly("1/1");
     }
 
     @Test
