@@ -338,6 +338,25 @@ class ClusterRunTest {
     }
 
     @Test
+    void aStoppingDaemonKillsACommandBeforeItSeesAFalseEndOfInput() throws IOException {
+        var script = HostScript.start(manager, project, """
+                { echo begun; until [ -e stopped ]; do sleep 0.1; done; } | stackctl run -i --name half box cat || echo "code $?"
+                """);
+        script.awaitOutput("begun");
+        worker.daemon().stop();
+        worker.startDaemon();
+        worker.awaitDaemon();
+        Files.createFile(project.resolve("stopped"));
+        assertThat(script.finish()).contains("code 1");
+        Await.until(
+                "the command was killed",
+                LabCluster.LIMIT,
+                () -> good("service", "ps", "--no-trunc", "--format", "{{.Error}}", "half")
+                        .contains("137"));
+        good("service", "rm", "half");
+    }
+
+    @Test
     void brokenStreamsAreErrorsAndLeaveTheCommandRunning() throws IOException {
         var script = HostScript.start(
                 manager, project, "stackctl run --name cut box sh -c 'echo begun; exec idle' || echo \"code $?\"");

@@ -460,11 +460,20 @@ public final class Worker implements AutoCloseable {
             closed = true;
             threads = runners.values().stream().map(RunnerThread::thread).toList();
         }
+        killRunsWithPartialInput();
         watch.close();
         keeper.close();
         context.staleTasks().close();
         Threads.interruptAndJoin(threads, Limits.CLOSE_TIMEOUT);
         context.images().cancelAll();
         sweeper.close();
+    }
+
+    private void killRunsWithPartialInput() {
+        List<Thread> kills = runners().stream()
+                .flatMap(runner -> runner.runStream().stream())
+                .map(stream -> Thread.ofVirtual().start(stream::killIfInputIsPartial))
+                .toList();
+        Threads.await(kills, Limits.CLOSE_TIMEOUT);
     }
 }

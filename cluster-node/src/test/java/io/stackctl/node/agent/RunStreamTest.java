@@ -104,6 +104,19 @@ class RunStreamTest {
     }
 
     @Test
+    void aStoppingDaemonKillsOnlyACommandWithAPartOfItsInput() throws Exception {
+        begin(Duration.ofHours(1));
+        FakeClient client = connect(0);
+        stream.killIfInputIsPartial();
+        assertThat(actions).isEmpty();
+
+        client.send(input(1, "delete from orders"));
+        Await.until("the input is echoed", () -> !output(client).isEmpty());
+        stream.killIfInputIsPartial();
+        assertThat(actions).containsExactly("KILL");
+    }
+
+    @Test
     void aCommandThatGotNoInputFinishesWithoutItsClient() throws Exception {
         begin(Duration.ZERO);
         connect(0).go();

@@ -34,6 +34,8 @@ public final class RunStream {
     private long connections;
     private long inputsReceived;
     private boolean inputIncomplete;
+    private boolean inputBegun;
+    private volatile boolean endOfInputWritten;
     private Optional<ContainerCommand.Size> terminal = Optional.empty();
     private Optional<Container> running = Optional.empty();
 
@@ -70,6 +72,16 @@ public final class RunStream {
             decided = true;
             outputs.addUrgent(CommandMessages.refusal(reason));
         }
+    }
+
+    /** Call before the daemon disconnects from the engine. That closes stdin, so a part of the input would look like all of it. */
+    public void killIfInputIsPartial() {
+        synchronized (this) {
+            if (!inputBegun || endOfInputWritten || terminal.isPresent()) {
+                return;
+            }
+        }
+        signal("KILL");
     }
 
     /** Serves one connection. The calling thread is interrupted when the connection ends or a newer one replaces it. */
@@ -174,6 +186,7 @@ public final class RunStream {
         }
         inputs.add(input);
         inputsReceived++;
+        inputBegun |= input.hasInput();
         if (input.hasInput() || input.hasEnd()) {
             inputIncomplete = input.hasInput();
         }
@@ -225,6 +238,9 @@ public final class RunStream {
             while (true) {
                 ExecInput input = inputs.take();
                 CommandMessages.apply(input, command);
+                if (input.hasEnd()) {
+                    endOfInputWritten = true;
+                }
                 if (input.getSequence() % ResendQueue.ACKNOWLEDGMENT_INTERVAL == 0) {
                     outputs.add(ExecOutput.newBuilder()
                             .setInputConsumed(input.getSequence())
