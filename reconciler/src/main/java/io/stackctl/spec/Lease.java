@@ -17,7 +17,7 @@ public record Lease(Duration time) {
     /** The minimum lease. A leader election must complete before an agent starts to stop tasks. */
     public static final Duration LEAST = Duration.ofSeconds(10);
 
-    /** Time for a supervisor to restart a daemon that crashed just before it would have stopped its tasks. */
+    /** Time for a guard process or a restarted daemon to stop the tasks of a daemon that has failed. */
     private static final Duration RESTART_GRACE = Duration.ofSeconds(10);
 
     /** The part of the lease that is reserved for the engine to kill a container. */

@@ -326,6 +326,19 @@ class ClusterFaultsTest {
     /** The isolated node must stop the task by itself before another node starts the replacement. */
     @Test
     void aTaskWithALeaseHasEndedOnAHostThatIsCutOffBeforeItRunsElsewhere() {
+        assertLeaseHolds(() -> cluster.lab().fabric().cut(cluster.member(5).host()));
+        cluster.lab().fabric().heal();
+    }
+
+    @Test
+    void aLeaseHoldsWithoutTheDaemon() {
+        var worker = cluster.member(5);
+        assertLeaseHolds(() -> worker.daemon().kill());
+        worker.startDaemon();
+        worker.awaitDaemon();
+    }
+
+    private void assertLeaseHolds(Runnable faultOnHost5) {
         var leader = cluster.leader();
         leader.good("node", "update", "--label-add", "pool=a", id(leader, 5));
         cluster.deployed(leader, "single", """
@@ -341,7 +354,7 @@ class ClusterFaultsTest {
                 .getOrDefault("host5", List.of())
                 .getFirst();
 
-        cluster.lab().fabric().cut(cluster.member(5).host());
+        faultOnHost5.run();
         Await.closely("the task runs on another node", LIMIT, () -> {
             boolean ended = !cluster.member(5).tasksRunning().contains(first);
             boolean elsewhere = !cluster.runningByHost(leader, "single")
@@ -352,7 +365,6 @@ class ClusterFaultsTest {
                     .isFalse();
             return elsewhere;
         });
-        cluster.lab().fabric().heal();
         List.of(4, 5).forEach(number -> leader.good("node", "update", "--label-rm", "pool", id(leader, number)));
     }
 

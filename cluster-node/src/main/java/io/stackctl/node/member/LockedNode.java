@@ -25,7 +25,7 @@ public record LockedNode(NodeIdentity identity, ContainerRuntime runtime, Option
         var runtime = engines.apply(owner);
         try {
             var disk = new LocalState(DataFiles.desiredState(config.dataDirectory()));
-            var leases = Leases.open(DataFiles.lease(config.dataDirectory()));
+            var leases = Leases.open(DataFiles.lease(config.dataDirectory()), config.leaseGuardDirectory());
             return new LockedNode(
                     identity, runtime, LockedLeases.start(owner, runtime, disk, leases, InstantSource.system()));
         } catch (IOException e) {

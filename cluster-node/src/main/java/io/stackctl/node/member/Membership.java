@@ -163,7 +163,7 @@ public final class Membership implements AutoCloseable {
                 runtime::gatewayRank,
                 retries);
         var reporter = new Reporter();
-        var leases = Leases.open(DataFiles.lease(config.dataDirectory()));
+        var leases = Leases.open(DataFiles.lease(config.dataDirectory()), config.leaseGuardDirectory());
         this.worker = Worker.create(
                 owner,
                 runtime,

@@ -12,6 +12,7 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.NodeStateBuilder;
 import io.stackctl.fixtures.node.FakeMemoryMount;
 import io.stackctl.fixtures.node.FakeRuntime;
+import io.stackctl.node.agent.lease.LeaseGuards;
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.process.OpenPorts;
 import io.stackctl.node.agent.task.Contents;
@@ -129,7 +130,11 @@ public final class WorkerFixture implements AutoCloseable {
                 new Contents(),
                 new RegistryCredentialCache(),
                 reporter,
-                new Leases(clock, leaseFile),
+                new Leases(
+                        clock,
+                        leaseFile,
+                        new LeaseGuards(
+                                leaseFile.resolveSibling("guards"), leaseFile, leaseFile.resolveSibling("proc"))),
                 new StaleTaskBarrier(timeout, this::engineResponds),
                 new LocalRoutingTracker(),
                 new NetworkReadiness(),

@@ -12,6 +12,7 @@ import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.fixtures.node.FakeMemoryMount;
+import io.stackctl.node.agent.lease.LeaseGuards;
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.TaskSockets;
@@ -72,7 +73,9 @@ class DockerCommandsTest {
     DockerCommandsTest(@TempDir Path directory) throws IOException {
         runtime = new DockerRuntime(URI.create(engine.host()), WorkerFixture.OWNER);
         var files = SecretFiles.open(directory.resolve("secrets"), new FakeMemoryMount());
-        var leases = new Leases(clock, directory.resolve("lease"));
+        var leaseFile = directory.resolve("lease");
+        var leases = new Leases(
+                clock, leaseFile, new LeaseGuards(directory.resolve("guards"), leaseFile, directory.resolve("proc")));
         worker = Worker.create(
                 WorkerFixture.OWNER,
                 runtime,

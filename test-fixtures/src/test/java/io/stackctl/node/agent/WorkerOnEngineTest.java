@@ -103,7 +103,7 @@ class WorkerOnEngineTest {
     private void startWorker() {
         reporter = new Reporter();
         runtime = new DockerRuntime(URI.create(engine.host()), OWNER);
-        var leases = Leases.open(secrets.resolveSibling("lease"));
+        var leases = Leases.open(secrets.resolveSibling("lease"), secrets.resolveSibling("guards"));
         worker = Worker.create(
                 OWNER,
                 runtime,

@@ -30,6 +30,7 @@ public final class Leases {
 
     private final BootClock clock;
     private final Path file;
+    private final LeaseGuards guards;
     private final String bootId;
     private final Set<TaskKey> expired = ConcurrentHashMap.newKeySet();
     private Optional<Duration> renewedAt;
@@ -37,16 +38,21 @@ public final class Leases {
     private volatile boolean assignmentsCurrent;
     private volatile Runnable onStartUnblocked = () -> {};
 
-    public Leases(BootClock clock, Path file) {
+    public Leases(BootClock clock, Path file, LeaseGuards guards) {
         this.clock = clock;
         this.file = file;
+        this.guards = guards;
         this.bootId = clock.bootId();
         this.renewedAt = load();
     }
 
     /** Loads the leases that an earlier daemon saved in this file. */
-    public static Leases open(Path file) {
-        return new Leases(new KernelClock(), file);
+    public static Leases open(Path file, Path guardDirectory) {
+        return new Leases(new KernelClock(), file, new LeaseGuards(guardDirectory, file, Path.of("/proc")));
+    }
+
+    public LeaseGuards guards() {
+        return guards;
     }
 
     /** Sets the callback to run when a task that waits for its lease may have become able to start. */
@@ -143,11 +149,12 @@ public final class Leases {
     }
 
     public boolean hasExpired(TaskKey task) {
-        return expired.contains(task);
+        return expired.contains(task) || guards.hasStopped(task);
     }
 
     public void forget(TaskKey task) {
         expired.remove(task);
+        guards.forget(task);
     }
 
     private Optional<Duration> load() {
@@ -171,10 +178,7 @@ public final class Leases {
 
     private void save(Duration sentAt) {
         try {
-            Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-            var next = file.resolveSibling(file.getFileName() + ".new");
-            Files.writeString(next, bootId + " " + sentAt.toMillis());
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            write(file, sentAt);
             lastSaveSucceeded = true;
         } catch (IOException failure) {
             if (lastSaveSucceeded) {
@@ -183,7 +187,26 @@ public final class Leases {
                         file,
                         failure.toString());
             }
+            saveForGuards(sentAt);
             lastSaveSucceeded = false;
         }
+    }
+
+    /** A full disk must not make the guards stop tasks whose leases are being renewed. */
+    private void saveForGuards(Duration sentAt) {
+        try {
+            write(guards.spareRenewalFile(), sentAt);
+        } catch (IOException failure) {
+            if (lastSaveSucceeded) {
+                LOG.warn("tasks with a lease will stop, because no renewal can be saved: {}", failure.toString());
+            }
+        }
+    }
+
+    private void write(Path target, Duration sentAt) throws IOException {
+        Files.createDirectories(target.toAbsolutePath().resolveSibling(".").normalize());
+        var next = target.resolveSibling(target.getFileName() + ".new");
+        Files.writeString(next, bootId + " " + sentAt.toMillis());
+        Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
     }
 }

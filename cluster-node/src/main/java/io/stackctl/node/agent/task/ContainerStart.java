@@ -56,6 +56,7 @@ final class ContainerStart {
             permit.get().close();
             return;
         }
+        context.leases().guards().guard(task, container.container());
         outage.startRequested();
         neverRan = false;
         try {

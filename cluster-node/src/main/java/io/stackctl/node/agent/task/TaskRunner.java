@@ -370,6 +370,7 @@ public final class TaskRunner implements Runnable {
         Optional<ContainerState> found = taskContainer.find(instructions.assignment());
         found.ifPresent(starter::recordState);
         outage.recordState(found);
+        context.leases().guards().update(instructions.assignment(), found);
         return found;
     }
 

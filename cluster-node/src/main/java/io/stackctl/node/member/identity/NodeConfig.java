@@ -44,6 +44,11 @@ public record NodeConfig(
         this(dataDirectory, runDirectory, socket, engine, credentials, Optional.empty(), Optional.empty());
     }
 
+    /** Outside the run directory, which tasks can mount. */
+    public Path leaseGuardDirectory() {
+        return Path.of(runDirectory.toAbsolutePath().normalize() + "-private", "leases");
+    }
+
     /** Where the daemon serves the Docker Engine API. */
     public Path dockerSocket() {
         return runDirectory.resolve("docker.sock");
