@@ -100,7 +100,9 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
             return;
         }
         StagedCopy staged = StagedCopy.existing(member.location());
-        if (target.isEmpty() || command.getReplaceList().contains(member.name())) {
+        boolean replace = command.getReplaceList().contains(member.name())
+                && !member.offer().getAbsent();
+        if (target.isEmpty() || replace) {
             staged.activate(target);
             return;
         }
