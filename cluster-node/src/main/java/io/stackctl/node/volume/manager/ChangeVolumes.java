@@ -1,6 +1,5 @@
 package io.stackctl.node.volume.manager;
 
-import io.grpc.Context;
 import io.grpc.StatusException;
 import io.stackctl.backup.BackupSchedule;
 import io.stackctl.cluster.Answered;

@@ -51,12 +51,14 @@ record LiveMove(
             abortCheck.check();
             requireUndisturbed();
         };
-        long previousNanos = Long.MAX_VALUE;
+        long previousNanos = 0;
         for (int pass = 1; pass <= VolumeLimits.MAX_PRELIMINARY_PASSES; pass++) {
             long startedAt = System.nanoTime();
             sync.run(newId(), SyncSend.Pass.PRELIMINARY, pass == 1 ? expectedBytes : 0, check);
             long nanos = System.nanoTime() - startedAt;
-            if (nanos < VolumeLimits.SHORT_PASS.toNanos() || nanos > previousNanos / 2) {
+            // A pass that took much longer than the last one met a burst of writes, which is the worst time to stop.
+            boolean steady = Math.abs(nanos - previousNanos) < previousNanos / 4;
+            if (nanos < VolumeLimits.SHORT_PASS.toNanos() || steady) {
                 break;
             }
             previousNanos = nanos;

@@ -52,7 +52,7 @@ final class VolumeLimits {
     static final Duration STANDBY_POLL_INTERVAL = Duration.ofMillis(250);
 
     /** How many times a move copies before it stops the tasks. */
-    static final int MAX_PRELIMINARY_PASSES = 4;
+    static final int MAX_PRELIMINARY_PASSES = 6;
 
     /** After a pass that took less than this, a move stops the tasks. */
     static final Duration SHORT_PASS = Duration.ofSeconds(2);

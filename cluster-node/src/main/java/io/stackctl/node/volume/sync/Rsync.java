@@ -18,8 +18,17 @@ import java.util.regex.Pattern;
 final class Rsync {
     private static final Pattern SUPPORTED_VERSION = Pattern.compile("version v?(3\\.([2-9]|\\d\\d)|[4-9])\\.");
 
-    private static final List<String> COMMON_OPTIONS =
-            List.of("--archive", "--hard-links", "--acls", "--xattrs", "--numeric-ids", "--inplace", "--timeout=1800");
+    /** Database pages, logs and holes compress well, and the lowest level costs little for other data. */
+    private static final List<String> COMMON_OPTIONS = List.of(
+            "--archive",
+            "--hard-links",
+            "--acls",
+            "--xattrs",
+            "--numeric-ids",
+            "--inplace",
+            "--compress",
+            "--compress-level=1",
+            "--timeout=1800");
 
     /** What a client of version 3.2 announces to its server. Later clients accept it. */
     private static final String CLIENT_CAPABILITIES = "-e.LsfxCIv";
@@ -83,8 +92,8 @@ final class Rsync {
     private static List<String> options(SyncOffer offer) {
         var options = new ArrayList<>(COMMON_OPTIONS);
         if (offer.getSparse()) {
-            // Without compression, the holes would travel as zeros.
-            options.addAll(List.of("--sparse", "--compress"));
+            // Only if needed, because it also punches holes into files that a database has preallocated.
+            options.add("--sparse");
         }
         return options;
     }

@@ -151,11 +151,12 @@ class SyncTest {
             for (boolean atEnd : List.of(false, true)) {
                 var remaining = new AtomicInteger(section);
                 boolean files = section % 2 == 1;
-                write(source, "new rows " + section + atEnd);
+                // Random data stays large when it is compressed, unlike rsync's other messages.
+                for (String name : GROUP) {
+                    shell(source, "head -c 256K /dev/urandom >../../" + name + "/_data/rows");
+                }
                 link = message -> {
-                    boolean reached = atEnd
-                            ? message.isEmpty()
-                            : (!files || message.toStringUtf8().contains("new rows"));
+                    boolean reached = atEnd ? message.isEmpty() : (!files || message.size() > 4000);
                     if (remaining.get() == 0 && reached) {
                         throw new IOException("cut");
                     }

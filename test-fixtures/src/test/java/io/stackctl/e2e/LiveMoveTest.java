@@ -1,0 +1,47 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.FreePorts;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LiveMoveTest {
+    @Test
+    void aMoveIsRelayedOrFallsBackToAnArchive(@TempDir Path root) throws Exception {
+        Assumptions.assumeTrue(Commands.run("sh", "-c", "command -v rsync") == 0, "requires rsync");
+        try (var a = new RemedyHost(root, "a");
+                var b = new RemedyHost(root, "b")) {
+            a.init();
+            // Nothing listens on the advertised port.
+            b.good("swarm join --token %s --listen-addr %s --advertise-addr 127.0.0.1:%d %s"
+                    .formatted(
+                            a.good("swarm join-token -q worker"),
+                            b.daemon.address(),
+                            FreePorts.next(),
+                            a.daemon.address()));
+            a.awaitReady(b);
+            var random = new byte[4 << 20];
+            new Random(1).nextBytes(random);
+            String rows = HexFormat.of().formatHex(random);
+            a.volumes.write("s_data", rows);
+            a.good(a.deployment("s", "services: {db: {<<: *app, volumes: [data:/data]}}\nvolumes: {data: {}}"));
+
+            assertThat(a.good("volume move s_data b"))
+                    .containsSubsequence("through the leader", "Stopping s_db", "Copying the last changes");
+            assertThat(b.dataOf("s_db").equals(rows)).isTrue();
+
+            b.volumes.write("s_data", "newer");
+            a.good("volume rm --node a s_data");
+            a.volumes.ensure("s_data", Map.of(), Map.of("size", "1g"));
+            assertThat(a.good("volume move s_data a")).contains("stopped for the whole copy", "driver options");
+            assertThat(a.dataOf("s_db")).isEqualTo("newer");
+        }
+    }
+}
