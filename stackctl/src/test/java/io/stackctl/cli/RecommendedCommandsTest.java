@@ -36,6 +36,8 @@ class RecommendedCommandsTest {
             "secret",
             "DiscardedVolumes.java:quoted(live.name() + \":\" + path.getKey())",
             "db:/data",
+            "ManagerSelection.java:host",
+            "ssh://m1",
             "StackInput.java:name",
             "web",
             "RecoveryPlan.java:snapshot.shortId()",

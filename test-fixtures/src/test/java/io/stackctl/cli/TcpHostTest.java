@@ -212,6 +212,15 @@ class TcpHostTest {
         assertThat(managers).doesNotExist();
     }
 
+    /** A restored copy of a cluster has the labels and the certificates of the original. */
+    @Test
+    void aContextDoesNotFollowTheLabelsOfItsOwnHost() {
+        createContext();
+        good("-H unix:///manager.sock node update --label-add stackctl.public-address=original.invalid manager1");
+        good("--context prod node ls");
+        assertThat(good("context inspect --pretty prod").out()).doesNotContain("original.invalid");
+    }
+
     @Test
     void aPipelineNamesAHostAndAFile() throws Exception {
         var file = directory.resolve("ci.pem");

@@ -54,7 +54,7 @@ class ContextFailoverTest {
     private void assertFailsOver() {
         var run = hosts.good("node ls -q");
         assertThat(run.out()).contains(b.id(), c.id());
-        assertThat(run.err()).contains(" is unavailable; using ");
+        assertThat(run.err()).contains(" unavailable; using ");
     }
 
     /** Lets the next command start with the context's own host again. */
@@ -74,6 +74,11 @@ class ContextFailoverTest {
         assertFailsOver();
         assertThat(hosts.good("node inspect -f {{.ID}} self").out()).isEqualTo(first + "\n");
         assertThat(hosts.good("info -f {{.Swarm.NodeID}}").out()).isEqualTo(first + "\n");
+
+        hosts.good("ls");
+        assertThat(hosts.good("ls").err()).contains("ssh://a was recently unavailable");
+        hosts.good("node update --label-add stackctl.ssh=ssh://c " + c.id());
+        assertThat(hosts.good("ls").err()).contains("ssh://a is unavailable");
 
         a.stop();
         expireFallback();

@@ -29,7 +29,7 @@ public final class ManagerAddressCache {
     public enum Field {
         /** The cluster's ID. Only for SSH; a client certificate names its cluster. */
         CLUSTER,
-        /** The ID of the node at the context's own host. Only for SSH. */
+        /** The ID of the node at the context's own host, which needs no other address. */
         NODE,
         /** The fingerprint of the labels from which the addresses were derived. */
         SOURCE,

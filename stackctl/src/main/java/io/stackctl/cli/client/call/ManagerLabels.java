@@ -64,6 +64,10 @@ public final class ManagerLabels {
         return Integer.toHexString(text.toString().hashCode());
     }
 
+    static boolean hasAddressLabel(NodeMessage node) {
+        return label(node, SSH).isPresent() || label(node, ADDRESS).isPresent();
+    }
+
     static Optional<HostAddress.Ssh> login(NodeMessage node) {
         return label(node, SSH).flatMap(HostAddress.Ssh::parse).map(HostAddress.Ssh.class::cast);
     }

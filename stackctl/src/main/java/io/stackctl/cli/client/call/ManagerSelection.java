@@ -71,7 +71,8 @@ final class ManagerSelection implements AutoCloseable {
                 });
         var host = choice.host();
         if (!isOwnHost(host) && !current.equals(Optional.of(host))) {
-            target.notices().accept(current.orElse(target.host()) + " is unavailable; using " + host);
+            var state = host.equals(candidates.getFirst()) ? " was recently unavailable" : " is unavailable";
+            target.notices().accept(current.orElse(target.host()) + state + "; using " + host);
         }
         current = Optional.of(host);
         boolean ready = choice.health() == Health.READY;
@@ -170,20 +171,25 @@ final class ManagerSelection implements AutoCloseable {
                 target.notices().accept("warning: " + host + " belongs to a different cluster than at its last use");
             }
             cache.set(Field.CLUSTER, seen.cluster());
-            if (isOwnHost(host)) {
-                cache.set(Field.NODE, seen.members().get().self());
-            }
         }
+        var members = seen.members().get();
         if (isOwnHost(host)) {
-            cache.set(Field.FALLBACK, "");
-            cache.set(Field.FALLBACK_UNTIL, "");
+            // The host's own labels are never followed: on a restored copy, they lead to the original cluster.
+            boolean labeled = members.managers().stream().anyMatch(ManagerLabels::hasAddressLabel);
+            cache.set(Field.NODE, overSsh || labeled ? members.self() : "");
+            forgetFallback();
         } else if (!recentFallback().equals(host.toString())) {
             cache.set(Field.FALLBACK, host.toString());
             cache.set(
                     Field.FALLBACK_UNTIL,
                     Long.toString(Instant.now().plus(Limits.FALLBACK_PERIOD).getEpochSecond()));
         }
-        saveManagers(seen.members().get());
+        saveManagers(members);
+    }
+
+    private void forgetFallback() {
+        cache.set(Field.FALLBACK, "");
+        cache.set(Field.FALLBACK_UNTIL, "");
     }
 
     private void saveManagers(Members members) throws InterruptedException {
@@ -195,11 +201,16 @@ final class ManagerSelection implements AutoCloseable {
                 || others.stream().anyMatch(node -> ManagerLabels.login(node).isPresent());
         var source = runsSsh ? ManagerLabels.fingerprint(others) : "";
         if (!cache.get(Field.SOURCE).equals(Optional.of(source))) {
+            var before = cache.candidates(target.hosts());
             cache.setAddresses(
                     target.host() instanceof HostAddress.Ssh ssh
                             ? ManagerLabels.overSsh(others, SshLogin.of(ssh, target.environment()))
                             : ManagerLabels.overTcp(others, target.environment()));
             cache.set(Field.SOURCE, source);
+            if (!source.isEmpty() || !before.equals(cache.candidates(target.hosts()))) {
+                // The managers have changed, so the context's host may have been replaced.
+                forgetFallback();
+            }
         }
         cache.save();
     }

@@ -40,6 +40,8 @@ public final class TcpConnection {
         try (var channel = SocketChannel.open()) {
             var address = new InetSocketAddress(InetAddress.getByName(host.host()), host.port());
             channel.socket().connect(address, (int) Limits.TCP_CONNECT_TIMEOUT.toMillis());
+            // Closing with unread data would only reset the connection.
+            channel.shutdownOutput();
         } catch (IOException failure) {
             throw new ClusterException(Reason.UNREACHABLE, "cannot connect to " + host + ": " + explain(failure));
         }
