@@ -65,14 +65,19 @@ final class ManagerSelection implements AutoCloseable {
         var choice = ManagerFailover.choose(
                 candidates, overSsh ? Limits.SSH_FAILOVER_DELAY : Limits.FAILOVER_DELAY, host -> {
                     var seen = observe(host, needsQuorum);
-                    checkCluster(host, seen.cluster(), expected);
                     observations.put(host.toString(), seen);
+                    checkCluster(host, seen.cluster(), expected);
                     return seen.health();
                 });
         var host = choice.host();
         if (!isOwnHost(host) && !current.equals(Optional.of(host))) {
             var state = host.equals(candidates.getFirst()) ? " was recently unavailable" : " is unavailable";
-            target.notices().accept(current.orElse(target.host()) + state + "; using " + host);
+            var skipped = current.orElse(target.host());
+            var seen = observations.get(skipped.toString());
+            if (seen != null && isOtherCluster(seen.cluster(), expected)) {
+                state = " now belongs to another cluster";
+            }
+            target.notices().accept(skipped + state + "; using " + host);
         }
         current = Optional.of(host);
         boolean ready = choice.health() == Health.READY;
@@ -152,9 +157,13 @@ final class ManagerSelection implements AutoCloseable {
         return overSsh ? endpoint.cluster() : "";
     }
 
+    private static boolean isOtherCluster(String cluster, Optional<String> expected) {
+        return !cluster.isEmpty() && expected.isPresent() && !expected.get().equals(cluster);
+    }
+
     private static void checkCluster(HostAddress host, String cluster, Optional<String> expected)
             throws ClusterException {
-        if (!cluster.isEmpty() && expected.isPresent() && !expected.get().equals(cluster)) {
+        if (isOtherCluster(cluster, expected)) {
             throw new ClusterException(
                     Reason.REFUSED,
                     host + " now belongs to cluster " + cluster + ", not to " + expected.get()

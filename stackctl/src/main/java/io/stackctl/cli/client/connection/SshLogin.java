@@ -106,7 +106,7 @@ public final class SshLogin {
     /** No option contains whitespace. */
     List<String> options() {
         var options = new ArrayList<>(List.of("-oConnectTimeout=" + Limits.SSH_CONNECT_TIMEOUT.toSeconds()));
-        if (userMaster.isEmpty() || configuration.value("serveraliveinterval").equals(Optional.of("0"))) {
+        if (configuration.value("serveraliveinterval").orElse("0").equals("0")) {
             options.add("-oServerAliveInterval=" + Limits.KEEP_ALIVE_TIMEOUT.toSeconds());
             options.add("-oServerAliveCountMax=2");
         }
