@@ -2,12 +2,12 @@ package io.stackctl.cli.provision;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.SwarmClient;
-import io.stackctl.cli.client.call.ManagerLabels;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.PeriodicNotice;
 import io.stackctl.cluster.Node;
+import io.stackctl.wire.HostLabels;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,13 +83,13 @@ record Host(RemoteShell shell, HostFacts facts) {
     void saveLabels(ClusterClient cluster, String id, Map<String, String> inherited, boolean isNewHost)
             throws ClusterException, InterruptedException {
         var labels = new TreeMap<>(inherited);
-        labels.put(ManagerLabels.ADDRESS, shell.hostName());
+        labels.put(HostLabels.ADDRESS, shell.hostName());
         for (var node : cluster.nodes().nodes()) {
             if (node.id().value().equals(id) && !isNewHost) {
                 labels.keySet().removeAll(node.labels().keySet());
             }
         }
-        labels.put(ManagerLabels.SSH, shell.address().toString());
+        labels.put(HostLabels.SSH, shell.address().toString());
         var _ = cluster.swarm()
                 .update(id, new SwarmClient.NodeUpdate(Optional.empty(), Optional.empty(), labels, List.of()));
     }

@@ -2,12 +2,12 @@ package io.stackctl.cli.provision;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.SwarmClient;
-import io.stackctl.cli.client.call.ManagerLabels;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.VolumeStandby;
 import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
+import io.stackctl.wire.HostLabels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -104,8 +104,8 @@ record Replacement(Host host, Node old, List<VolumeState> volumes) {
     Map<String, String> labels() {
         var labels = new TreeMap<>(old.labels());
         labels.remove(WAS_MANAGER);
-        labels.remove(ManagerLabels.SSH);
-        labels.remove(ManagerLabels.ADDRESS);
+        labels.remove(HostLabels.SSH);
+        labels.remove(HostLabels.ADDRESS);
         return labels;
     }
 }

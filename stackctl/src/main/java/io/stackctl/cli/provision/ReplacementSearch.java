@@ -1,12 +1,12 @@
 package io.stackctl.cli.provision;
 
-import io.stackctl.cli.client.call.ManagerLabels;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodesNamed;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.volume.VolumeMount;
+import io.stackctl.wire.HostLabels;
 import java.util.List;
 import java.util.Optional;
 
@@ -82,7 +82,7 @@ record ReplacementSearch(Host host, ExistingCluster cluster, Problems problems) 
 
     private boolean hasNameOf(Node node) {
         return host.facts().hostname().equals(node.description().hostname())
-                || host.shell().address().toString().equals(node.labels().get(ManagerLabels.SSH));
+                || host.shell().address().toString().equals(node.labels().get(HostLabels.SSH));
     }
 
     private void refuseEmptyVolumes(Replacement replacement) {

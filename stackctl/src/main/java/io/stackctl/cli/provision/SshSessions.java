@@ -1,11 +1,11 @@
 package io.stackctl.cli.provision;
 
-import io.stackctl.cli.client.call.ManagerLabels;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.client.connection.SshLogin;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
+import io.stackctl.wire.HostLabels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,11 +74,11 @@ public final class SshSessions implements AutoCloseable {
      */
     Optional<Host> inspectByLabels(Node node, Problems problems) throws CommandException, InterruptedException {
         var failures = new Problems();
-        var host = attempt(node.labels().getOrDefault(ManagerLabels.SSH, ""), failures);
-        String address = node.labels().get(ManagerLabels.ADDRESS);
+        var host = attempt(node.labels().getOrDefault(HostLabels.SSH, ""), failures);
+        String address = node.labels().get(HostLabels.ADDRESS);
         if (host.isEmpty() && address != null && context.host() instanceof HostAddress.Ssh own) {
             String login = SshLogin.of(own, context.environment()).onHost(address);
-            if (!login.equals(node.labels().get(ManagerLabels.SSH))) {
+            if (!login.equals(node.labels().get(HostLabels.SSH))) {
                 host = attempt(login, failures);
             }
         }

@@ -3,10 +3,10 @@ package io.stackctl.cli.provision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.cli.client.call.ManagerLabels;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
 import io.stackctl.fixtures.PrintedCommand;
+import io.stackctl.wire.HostLabels;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ class UpgradeOrderTest {
 
     @Test
     void aNodeWithATeammatesAliasIsReachedAtItsPublicAddress() throws Exception {
-        var labels = Map.of(ManagerLabels.SSH, "ssh://alias", ManagerLabels.ADDRESS, "d.example.com");
+        var labels = Map.of(HostLabels.SSH, "ssh://alias", HostLabels.ADDRESS, "d.example.com");
         hosts.nodes.computeIfPresent("d", (_, node) -> node.with(labels, Instant.EPOCH));
         upgrade();
         assertThat(hosts.changes).contains("install d");
@@ -109,7 +109,7 @@ class UpgradeOrderTest {
         hosts.nodes.computeIfPresent("d", (_, node) -> node.with(Map.of(), Instant.EPOCH));
         assertThatThrownBy(this::upgrade).hasMessageContaining("node d was not found over SSH");
         upgrade("d");
-        assertThat(hosts.nodes.values()).allMatch(node -> node.labels().containsKey(ManagerLabels.SSH));
+        assertThat(hosts.nodes.values()).allMatch(node -> node.labels().containsKey(HostLabels.SSH));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.node.limits.DisasterRecoveryLimits;
+import io.stackctl.wire.HostLabels;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
                 before.incarnation() + 1,
                 Node.Role.MANAGER,
                 before.availability(),
-                before.labels(),
+                address.equals(before.status().address()) ? before.labels() : HostLabels.forOtherHost(before.labels()),
                 before.description(),
                 new Node.NodeStatus(Node.State.UNKNOWN, "", address),
                 before.createdAt(),
@@ -88,7 +89,7 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
                 self.incarnation(),
                 Node.Role.MANAGER,
                 self.availability(),
-                self.labels(),
+                HostLabels.forOtherHost(self.labels()),
                 self.description(),
                 self.status(),
                 now,

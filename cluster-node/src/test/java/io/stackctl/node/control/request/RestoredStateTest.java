@@ -14,11 +14,14 @@ import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.wire.HostLabels;
 import io.stackctl.wire.SettingsCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RestoredStateTest {
@@ -50,6 +53,24 @@ class RestoredStateTest {
                 .isEqualTo(node("m1", Node.Role.MANAGER).incarnation() + 1);
         assertThat(restored.self().status().address()).isEqualTo("192.0.2.9:2377");
         assertThat(restored.state().nodes().get(ASKED)).contains(restored.self());
+    }
+
+    @Test
+    void anotherHostDoesNotInheritTheAddressesThatClientsFailOverTo() throws Exception {
+        var labels = new TreeMap<>(Map.of(HostLabels.SSH, "ssh://a", HostLabels.ADDRESS, "a.example", "disk", "ssd"));
+        var saved = restored(Optional.empty()).self();
+        var manager = new Node(
+                ASKED, 1, saved.role(), saved.availability(), labels, saved.description(), saved.status(), NOW, NOW);
+        var backup = backup().with(new Change.PutNode(manager));
+
+        var sameAddress =
+                RestoredState.of(backup, Optional.empty(), ASKED, saved.status().address(), NOW);
+        var otherAddress = RestoredState.of(backup, Optional.empty(), ASKED, "192.0.2.10:2377", NOW);
+        var newHost = sameAddress.onNewHost(manager, new NodeId("new"), _ -> false, NOW);
+
+        assertThat(sameAddress.self().labels()).isEqualTo(labels);
+        assertThat(otherAddress.self().labels()).containsOnlyKeys("disk");
+        assertThat(newHost.self().labels()).containsOnlyKeys("disk");
     }
 
     @Test

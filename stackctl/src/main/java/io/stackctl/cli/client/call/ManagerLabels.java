@@ -2,6 +2,7 @@ package io.stackctl.cli.client.call;
 
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.client.connection.SshLogin;
+import io.stackctl.wire.HostLabels;
 import io.stackctl.wire.proto.NodeMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,19 +11,13 @@ import java.util.Optional;
 
 /** Derives the addresses at which a client may reach the managers, whose advertised addresses are often private. */
 public final class ManagerLabels {
-    /** The login with which the node was set up. It may be an alias that only one person has. */
-    public static final String SSH = "stackctl.ssh";
-
-    /** The node's hostname or IP address for clients. */
-    public static final String ADDRESS = "stackctl.public-address";
-
     private ManagerLabels() {}
 
     /** Returns logins with the most promising ones of all managers first. Labels that are no address are ignored. */
     static List<HostAddress> overSsh(List<NodeMessage> managers, SshLogin own) {
         var texts = new ArrayList<String>();
         managers.forEach(node -> login(node).ifPresent(login -> texts.add(login.toString())));
-        managers.forEach(node -> label(node, ADDRESS).ifPresent(host -> texts.add(own.onHost(host))));
+        managers.forEach(node -> label(node, HostLabels.ADDRESS).ifPresent(host -> texts.add(own.onHost(host))));
         managers.forEach(node -> advertised(node).ifPresent(tcp -> texts.add(own.onHost(tcp.host()))));
         return parse(texts);
     }
@@ -48,7 +43,7 @@ public final class ManagerLabels {
     /** Nodes that 1.0.0 set up have only a login. */
     private static Optional<String> publicHost(NodeMessage node, Map<String, String> environment)
             throws InterruptedException {
-        var host = label(node, ADDRESS);
+        var host = label(node, HostLabels.ADDRESS);
         var login = login(node);
         return host.isPresent() || login.isEmpty()
                 ? host
@@ -59,17 +54,20 @@ public final class ManagerLabels {
     static String fingerprint(List<NodeMessage> managers) {
         var text = new StringBuilder();
         for (var node : managers) {
-            text.append(node.getStatus().getAddress()).append(label(node, SSH)).append(label(node, ADDRESS));
+            text.append(node.getStatus().getAddress())
+                    .append(label(node, HostLabels.SSH))
+                    .append(label(node, HostLabels.ADDRESS));
         }
         return Integer.toHexString(text.toString().hashCode());
     }
 
     static boolean hasAddressLabel(NodeMessage node) {
-        return label(node, SSH).isPresent() || label(node, ADDRESS).isPresent();
+        return label(node, HostLabels.SSH).isPresent()
+                || label(node, HostLabels.ADDRESS).isPresent();
     }
 
     static Optional<HostAddress.Ssh> login(NodeMessage node) {
-        return label(node, SSH).flatMap(HostAddress.Ssh::parse).map(HostAddress.Ssh.class::cast);
+        return label(node, HostLabels.SSH).flatMap(HostAddress.Ssh::parse).map(HostAddress.Ssh.class::cast);
     }
 
     private static Optional<HostAddress.Tcp> advertised(NodeMessage node) {

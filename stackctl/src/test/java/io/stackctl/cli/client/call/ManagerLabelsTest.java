@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.client.connection.SshLogin;
+import io.stackctl.wire.HostLabels;
 import io.stackctl.wire.proto.NodeMessage;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,8 @@ class ManagerLabelsTest {
     private static List<HostAddress> logins(String login, String address) throws InterruptedException {
         var node = NodeMessage.newBuilder();
         node.getStatusBuilder().setAddress("10.0.0.2:2377");
-        node.addLabelsBuilder().setName(ManagerLabels.SSH).setValue(login);
-        node.addLabelsBuilder().setName(ManagerLabels.ADDRESS).setValue(address);
+        node.addLabelsBuilder().setName(HostLabels.SSH).setValue(login);
+        node.addLabelsBuilder().setName(HostLabels.ADDRESS).setValue(address);
         var own = SshLogin.of("/no/such/ssh", new HostAddress.Ssh("a", Optional.empty()), Map.of());
         return ManagerLabels.overSsh(List.of(node.build()), own);
     }
