@@ -75,7 +75,7 @@ final class ManagerSelection implements AutoCloseable {
             var skipped = current.orElse(target.host());
             var seen = observations.get(skipped.toString());
             if (seen != null && isOtherCluster(seen.cluster(), expected)) {
-                state = " now belongs to another cluster";
+                state = " now belongs to another cluster, so it is unavailable";
             }
             target.notices().accept(skipped + state + "; using " + host);
         }
