@@ -7,12 +7,13 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 
 /**
  * Sends many common reads and writes to a daemon's Docker socket. The AOT cache records which methods were compiled, and the
  * next daemon compiles them on first use and without profiling, which would make them run at half the speed.
  *
- * <p>{@code java packaging/ManyRequests.java SOCKET TIMES}
+ * <p>{@code java packaging/ManyRequests.java SOCKET TIMES [--only-writes]}
  */
 final class ManyRequests {
     /** Writes are slower than reads, and a few hundred are enough for their methods to be compiled. */
@@ -23,14 +24,16 @@ final class ManyRequests {
     public static void main(String[] arguments) throws IOException {
         var socket = UnixDomainSocketAddress.of(arguments[0]);
         int times = Integer.parseInt(arguments[1]);
+        boolean onlyWrites = List.of(arguments).contains("--only-writes");
+        var reads = onlyWrites ? List.<String>of() : List.of("HEAD /_ping", "GET /services?status=true", "GET /tasks");
         for (int time = 0; time < times; time++) {
             try (var connection = SocketChannel.open(StandardProtocolFamily.UNIX)) {
                 connection.connect(socket);
-                for (var request : List.of("HEAD /_ping", "GET /services?status=true", "GET /tasks")) {
+                for (var request : reads) {
                     ask(connection, request, "");
                 }
-                if (time % ROUNDS_PER_WRITE == 0) {
-                    ask(connection, "POST /configs/create", "{\"Name\":\"train" + time + "\",\"Data\":\"dHJhaW4=\"}");
+                if (onlyWrites || time % ROUNDS_PER_WRITE == 0) {
+                    ask(connection, "POST /configs/create", "{\"Name\":\"train" + UUID.randomUUID() + "\",\"Data\":\"dHJhaW4=\"}");
                 }
             }
         }
