@@ -27,6 +27,7 @@ final class Benchmark {
                     ClusterMeasurements.measure(table);
                     SwarmClusterMeasurements.measure(table);
                 }
+                case "writes" -> WriteMeasurements.measure(table, parts);
                 case "requests" -> RequestMeasurements.measure(table);
                 case "ssh" -> SshMeasurements.measure(table);
                 case "scale" -> ScaleMeasurements.measure(table, parts);
@@ -38,7 +39,7 @@ final class Benchmark {
             }
             // The sizes of the scale benchmark are its columns, so any selection is a complete table.
             if (!table.commit().isEmpty() && (parts.isEmpty() || name.equals("scale"))) {
-                table.write(ResultPages.file(name));
+                table.withoutColumn(WriteMeasurements.BASELINE).write(ResultPages.file(name));
             }
         } catch (Exception | AssertionError failure) {
             failure.printStackTrace();

@@ -13,7 +13,6 @@ import java.time.Duration;
 final class ClusterMeasurements {
     static final String LEADER_LOSS = "From loss of the leader to the next accepted write";
     static final String WORKER_LOSS = "From loss of a worker to its five tasks running elsewhere";
-    static final String WRITES = "Writes per second with three managers, ";
     static final int ROUNDS = 3;
 
     private static final Duration LIMIT = LabCluster.LIMIT;
@@ -46,7 +45,6 @@ final class ClusterMeasurements {
             measurements.losses();
             measurements.memory();
             measurements.elections();
-            measurements.writes();
         }
     }
 
@@ -98,15 +96,6 @@ final class ClusterMeasurements {
 
     private String id(Member member) {
         return cluster.node(cluster.leader(), member).id();
-    }
-
-    private void writes() throws Exception {
-        var socket = cluster.leader().socket().resolveSibling("docker.sock");
-        for (int round = 0; round < ROUNDS; round++) {
-            for (int clients : ConfigWriter.CLIENTS) {
-                table.add(WRITES + ConfigWriter.describe(clients), STACKCTL, "", ConfigWriter.rate(socket, clients));
-            }
-        }
     }
 
     private void memory() throws IOException {

@@ -9,7 +9,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -20,18 +19,7 @@ import java.util.concurrent.Executors;
 final class ConfigWriter {
     private static final String LENGTH = "content-length:";
 
-    static final List<Integer> CLIENTS = List.of(1, 16);
-
     private ConfigWriter() {}
-
-    static String describe(int clients) {
-        return clients == 1 ? "1 client" : clients + " clients";
-    }
-
-    /** Returns the creations per second in one round of a benchmark. */
-    static double rate(Path socket, int clients) throws InterruptedException, ExecutionException {
-        return rate(socket, clients, clients == 1 ? 1_000 : 3_200);
-    }
 
     /** Returns the creations per second. */
     static double rate(Path socket, int clients, int configs) throws InterruptedException, ExecutionException {

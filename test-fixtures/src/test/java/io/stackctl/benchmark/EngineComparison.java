@@ -1,8 +1,5 @@
 package io.stackctl.benchmark;
 
-import static io.stackctl.benchmark.Benchmark.STACKCTL;
-import static io.stackctl.benchmark.Benchmark.SWARM;
-
 import io.stackctl.benchmark.Orchestrator.Workload;
 import io.stackctl.e2e.Installation;
 import io.stackctl.e2e.SwarmBaseline;
@@ -13,7 +10,7 @@ import java.util.List;
 
 /** Gives stackctl, swarm mode and Nomad the same work on one engine. They take turns, so that load on the host affects all. */
 final class EngineComparison {
-    private static final List<String> PARTS = List.of("small", "large", "bridge", "writes");
+    private static final List<String> PARTS = List.of("small", "large", "bridge");
     private static final int ROUNDS = 3;
     private static final int COMMAND_RUNS = 5;
     private static final int FEW = 10;
@@ -42,21 +39,13 @@ final class EngineComparison {
             for (var part : parts.isEmpty() ? PARTS : parts) {
                 int rounds = part.equals("bridge") ? 1 : ROUNDS;
                 for (int round = 0; round < rounds; round++) {
-                    comparison.round(part, tools, host);
+                    comparison.round(part, tools);
                 }
             }
         }
     }
 
-    private void round(String part, List<Orchestrator> tools, Installation host) throws Exception {
-        if (part.equals("writes")) {
-            for (int clients : ConfigWriter.CLIENTS) {
-                var row = "Writes per second on one node, " + ConfigWriter.describe(clients);
-                table.add(row, STACKCTL, "", ConfigWriter.rate(host.dockerSocket(), clients));
-                table.add(row, SWARM, "", ConfigWriter.rate(engine.socket(), clients));
-            }
-            return;
-        }
+    private void round(String part, List<Orchestrator> tools) throws Exception {
         for (var tool : tools) {
             switch (part) {
                 case "small" -> smallService(tool);

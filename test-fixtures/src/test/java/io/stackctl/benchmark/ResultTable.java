@@ -31,6 +31,12 @@ record ResultTable(String commit, List<Cell> cells) {
         return JsonMapper.shared().readValue(file, ResultTable.class);
     }
 
+    ResultTable withoutColumn(String column) {
+        return new ResultTable(
+                commit,
+                cells.stream().filter(cell -> !cell.column().equals(column)).toList());
+    }
+
     /** Like {@link #write}, but keeps the other columns that the file has for the same commit. */
     void writeColumns(Path file) throws IOException {
         var merged = Files.exists(file) && read(file).commit().equals(commit) ? read(file) : new ResultTable(commit);

@@ -27,14 +27,14 @@ final class SwarmClusterMeasurements implements AutoCloseable {
     private final Lab lab;
     private final ResultTable table;
 
-    private SwarmClusterMeasurements(Lab lab, ResultTable table) {
-        this.lab = lab;
+    SwarmClusterMeasurements(int hosts, ResultTable table) {
+        // Swarm mode is incompatible with live-restore.
+        this.lab = Lab.start(hosts, List.of());
         this.table = table;
     }
 
     static void measure(ResultTable table) throws Exception {
-        // Swarm mode is incompatible with live-restore.
-        try (var cluster = new SwarmClusterMeasurements(Lab.start(MANAGERS + 2, List.of()), table)) {
+        try (var cluster = new SwarmClusterMeasurements(MANAGERS + 2, table)) {
             cluster.found();
             for (int round = 0; round < ROUNDS; round++) {
                 cluster.loss(round);
@@ -42,7 +42,6 @@ final class SwarmClusterMeasurements implements AutoCloseable {
             for (int round = 0; round < ROUNDS; round++) {
                 cluster.election(round);
             }
-            cluster.writes();
         }
     }
 
@@ -50,7 +49,7 @@ final class SwarmClusterMeasurements implements AutoCloseable {
         return lab.hosts().get(number - 1);
     }
 
-    private void found() throws Exception {
+    void found() throws Exception {
         docker(host(1), "swarm", "init", "--advertise-addr", host(1).address());
         for (int number = 2; number <= lab.hosts().size(); number++) {
             var role = number <= MANAGERS ? "manager" : "worker";
@@ -86,14 +85,8 @@ final class SwarmClusterMeasurements implements AutoCloseable {
         }
     }
 
-    private void writes() throws Exception {
-        var socket = Path.of(URI.create(leader().engine().address()).getPath());
-        for (int round = 0; round < ROUNDS; round++) {
-            for (int clients : ConfigWriter.CLIENTS) {
-                var row = ClusterMeasurements.WRITES + ConfigWriter.describe(clients);
-                table.add(row, SWARM, "", ConfigWriter.rate(socket, clients));
-            }
-        }
+    Path leaderSocket() throws IOException {
+        return Path.of(URI.create(leader().engine().address()).getPath());
     }
 
     private void loss(int round) throws Exception {
