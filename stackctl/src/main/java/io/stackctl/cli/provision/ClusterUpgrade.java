@@ -53,6 +53,12 @@ public record ClusterUpgrade(
             context.printLine("All nodes already run "
                     + targets.getFirst().file().version().text() + ".");
             var access = accessPlan(targets);
+            if (!access.isEmpty() && !approval.yes) {
+                // With nothing to upgrade, the command never prompts.
+                context.printNotice("To let contexts fail over, repeat this command with --yes:");
+                access.forEach(step -> context.printNotice("  " + step));
+                return !approval.dryRun;
+            }
             boolean approved = access.isEmpty() ? !approval.dryRun : approval.approve(context, access);
             if (approved) {
                 saveAccess(targets);

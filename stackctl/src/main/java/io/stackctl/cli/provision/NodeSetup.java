@@ -48,14 +48,14 @@ public record NodeSetup(
         return form(name, addresses, Optional.empty());
     }
 
-    /** Like {@link #create}, but {@code restore} starts the cluster, unless an interrupted run has already done so. */
+    /** Like {@link #create}, but {@code restore} starts the cluster. It never continues with a running cluster, which may come from another backup or from none. */
     public boolean restore(String name, List<HostAddress.Ssh> addresses, Initializer restore)
             throws CommandException, ClusterException, InterruptedException {
         NamedContexts.check(name);
         if (context.contexts().exists(name) && !context.contexts().isPending(name)) {
-            throw CommandException.error(
-                    "context \"" + name
-                            + "\" already exists; choose another --new-context. If it is that of an interrupted restore, follow the restore with stackctl backup status");
+            throw CommandException.error("context \"" + name
+                    + "\" already exists; choose another --new-context. To finish an interrupted restore instead, "
+                    + finishRestore(name));
         }
         return form(name, addresses, Optional.of(restore));
     }
@@ -70,7 +70,7 @@ public record NodeSetup(
         if (!resumed) {
             contexts.checkAvailable(name);
         }
-        var plan = planCluster(name, addresses, resumed);
+        var plan = planCluster(name, addresses, resumed && restore.isEmpty());
         if (!approval.approve(context, describeCluster(name, plan, restore.isPresent()))) {
             return false;
         }
@@ -86,22 +86,28 @@ public record NodeSetup(
                             + (restore.isPresent() ? ": restoring the cluster" : ": creating the cluster"));
                     restore.orElse(NodeSetup::initialize).initialize(cluster, first.address());
                 }
-                // A pending context lets `cluster create` start another cluster, and lets a restore continue.
-                if (restore.isEmpty()) {
-                    contexts.replace(contexts.find(name), Optional.empty());
-                }
+                // The cluster exists, so the context is no longer pending.
+                contexts.replace(contexts.find(name), Optional.empty());
                 for (var target : plan.targets()) {
-                    join(cluster, target, restore.isPresent());
+                    join(cluster, target);
                 }
             }
         } catch (CommandException | ClusterException failure) {
+            if (restore.isPresent() && !contexts.isPending(name)) {
+                throw CommandException.error(
+                        failure.getMessage() + "\nThe cluster state is restored. Correct this, " + finishRestore(name));
+            }
             throw resumableError(failure);
         }
-        contexts.replace(contexts.find(name), Optional.empty());
         if (restore.isEmpty()) {
             contexts.use(name);
         }
         return true;
+    }
+
+    private static String finishRestore(String name) {
+        return "run `stackctl context use " + name
+                + "`, pass the same hosts to `stackctl node add --manager`, and follow the restore with `stackctl backup status`";
     }
 
     private SetupPlan planCluster(String name, List<HostAddress.Ssh> addresses, boolean resumed)
@@ -120,7 +126,7 @@ public record NodeSetup(
             }
         }
         return new SetupPlanner(this, hosts, existing, problems)
-                .plan(Node.Role.MANAGER, "", "and add hosts to it with stackctl node add");
+                .plan(Node.Role.MANAGER, new ReplaceOptions(), "and add hosts to it with stackctl node add");
     }
 
     private static List<String> describeCluster(String name, SetupPlan plan, boolean isRestore) {
@@ -136,14 +142,10 @@ public record NodeSetup(
         return lines;
     }
 
-    /**
-     * Adds nodes to the cluster. Returns false after a dry run.
-     *
-     * @param replaced the node that the only host replaces; empty to recognize reinstalled hosts
-     */
-    public boolean add(ClusterClient cluster, List<HostAddress.Ssh> addresses, Node.Role role, String replaced)
+    /** Adds nodes to the cluster. Returns false after a dry run. */
+    public boolean add(ClusterClient cluster, List<HostAddress.Ssh> addresses, Node.Role role, ReplaceOptions replace)
             throws CommandException, ClusterException, InterruptedException {
-        if (!replaced.isEmpty() && addresses.size() > 1) {
+        if (!replace.node.isEmpty() && addresses.size() > 1) {
             throw CommandException.error("--replace needs exactly one HOST");
         }
         firewall.check();
@@ -153,14 +155,14 @@ public record NodeSetup(
         var problems = new Problems();
         var hosts = logins.inspect(addresses, problems);
         var plan = new SetupPlanner(this, hosts, ExistingCluster.read(cluster), problems)
-                .plan(role, replaced, "or run stackctl swarm leave there");
+                .plan(role, replace, "or run stackctl swarm leave there");
         if (!approval.approve(context, plan.describe())) {
             return false;
         }
         try {
             prepare(plan);
             for (var target : plan.targets()) {
-                join(cluster, target, /* isRestore= */ false);
+                join(cluster, target);
             }
         } catch (CommandException | ClusterException failure) {
             throw resumableError(failure);
@@ -241,7 +243,7 @@ public record NodeSetup(
                 .build());
     }
 
-    private void join(ClusterClient cluster, Target target, boolean isRestore)
+    private void join(ClusterClient cluster, Target target)
             throws CommandException, ClusterException, InterruptedException {
         var host = target.host();
         var replacement = target.replacement();
@@ -261,10 +263,7 @@ public record NodeSetup(
             }
             var id = daemon.status().reply().getNodeId();
             host.saveLabels(
-                    cluster,
-                    id,
-                    replacement.map(Replacement::labels).orElse(Map.of()),
-                    isRestore || target.needsInstallation());
+                    cluster, id, replacement.map(Replacement::labels).orElse(Map.of()), target.needsInstallation());
             if (replacement.isPresent()) {
                 replacement.get().finish(cluster);
                 replacement.get().volumeWarnings().forEach(context::printNotice);

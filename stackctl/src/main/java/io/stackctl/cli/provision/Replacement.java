@@ -102,10 +102,8 @@ record Replacement(Host host, Node old, List<VolumeState> volumes) {
 
     /** The labels that the new node inherits. */
     Map<String, String> labels() {
-        var labels = new TreeMap<>(old.labels());
+        var labels = HostLabels.forOtherHost(old.labels());
         labels.remove(WAS_MANAGER);
-        labels.remove(HostLabels.SSH);
-        labels.remove(HostLabels.ADDRESS);
         return labels;
     }
 }

@@ -12,9 +12,8 @@ import java.util.Optional;
 
 /** Finds the node that a host replaces, and reports why replacing it would be unsafe. */
 record ReplacementSearch(Host host, ExistingCluster cluster, Problems problems) {
-    /** {@code named} is the value of {@code --replace}, or empty. */
-    Optional<Replacement> find(String named) {
-        Optional<Node> found = named.isEmpty() ? recognize() : lookUp(named);
+    Optional<Replacement> find(ReplaceOptions options) {
+        Optional<Node> found = options.node.isEmpty() ? recognize() : lookUp(options.node);
         if (found.isEmpty()) {
             return Optional.empty();
         }
@@ -29,7 +28,7 @@ record ReplacementSearch(Host host, ExistingCluster cluster, Problems problems) 
                     "still has containers of its old node, which may write to its volumes; run there: docker rm -f $(docker ps -aq --filter label=io.stackctl.node="
                             + id + "); docker network prune");
         }
-        if (named.isEmpty() && !host.facts().isMember()) {
+        if (!options.allowEmptyVolumes && !host.facts().isMember()) {
             refuseEmptyVolumes(replacement);
         }
         return Optional.of(replacement);
@@ -97,8 +96,7 @@ record ReplacementSearch(Host host, ExistingCluster cluster, Problems problems) 
                             host,
                             "service " + service.name() + " would start here without the data of volume "
                                     + mount.name() + "; run stackctl stop " + service.name()
-                                    + " and restore the volume after the replacement, or accept an empty volume with --replace "
-                                    + replacement.old().id().value());
+                                    + " and restore the volume after the replacement, or pass --allow-empty-volumes");
                 }
             }
         }

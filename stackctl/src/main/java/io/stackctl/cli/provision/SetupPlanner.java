@@ -15,14 +15,14 @@ record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, 
     /**
      * Returns the plan, or fails with all problems.
      *
-     * @param replaced the node that the only host replaces; empty to recognize reinstalled hosts
      * @param memberAdvice ends the message for a host that belongs to another cluster
      */
-    SetupPlan plan(Node.Role role, String replaced, String memberAdvice) throws CommandException, InterruptedException {
+    SetupPlan plan(Node.Role role, ReplaceOptions replace, String memberAdvice)
+            throws CommandException, InterruptedException {
         var replacements = new HashMap<Host, Replacement>();
         for (var host : hosts) {
             new ReplacementSearch(host, cluster, problems)
-                    .find(replaced)
+                    .find(replace)
                     .ifPresent(found -> replacements.put(host, found));
         }
         check(replacements, memberAdvice);

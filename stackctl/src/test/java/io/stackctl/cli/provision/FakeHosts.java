@@ -89,6 +89,7 @@ final class FakeHosts implements AutoCloseable {
     final ByteArrayOutputStream output = new ByteArrayOutputStream();
     final PackageOptions packages = new PackageOptions();
     final PlanOptions approval = new PlanOptions();
+    final ReplaceOptions replace = new ReplaceOptions();
     final FirewallOptions firewall = new FirewallOptions();
     final List<ServiceState> services = new CopyOnWriteArrayList<>();
     final ListNetworksReply.Builder networks = ListNetworksReply.newBuilder();
@@ -161,9 +162,10 @@ final class FakeHosts implements AutoCloseable {
 
     /** Adds a worker, and returns the output. */
     String add(String name, String replaced) throws Exception {
+        replace.node = replaced;
         output.reset();
         try (var cluster = context.connect()) {
-            setup().add(cluster, SshSessions.parse(List.of(name)), Node.Role.WORKER, replaced);
+            setup().add(cluster, SshSessions.parse(List.of(name)), Node.Role.WORKER, replace);
         }
         return output.toString(StandardCharsets.UTF_8);
     }

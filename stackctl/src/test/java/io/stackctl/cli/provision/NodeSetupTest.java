@@ -61,7 +61,7 @@ class NodeSetupTest {
     void threeHostsBecomeManagersOnTheirPrivateNetworkAndAFourthAWorker() throws Exception {
         create("a", "b", "c");
         try (var cluster = hosts.context.connect()) {
-            setup("").add(cluster, SshSessions.parse(List.of("d")), Node.Role.WORKER, "");
+            setup("").add(cluster, SshSessions.parse(List.of("d")), Node.Role.WORKER, hosts.replace);
         }
         assertThat(hosts.changes)
                 .hasSize(8)
@@ -257,13 +257,24 @@ class NodeSetupTest {
     }
 
     @Test
-    void anInterruptedRestoreContinuesButARunningClusterIsNeverReportedAsRestored() throws Exception {
-        hosts.host("b").joinFails = true;
-        assertThatThrownBy(() -> restore("drill")).hasMessageContaining("same command again");
-        hosts.host("b").joinFails = false;
+    void aRestoreCreatesAContextButDoesNotSelectIt() throws Exception {
         restore("drill");
-        assertThat(hosts.changes).containsOnlyOnce("restore").endsWith("join MANAGER 10.1.0.2");
+        assertThat(hosts.context.contexts().host("drill")).hasToString("ssh://a");
         assertThat(hosts.context.contexts().current()).isEqualTo("default");
+    }
+
+    @Test
+    void anInterruptedRestoreContinuesButARunningClusterIsNeverReportedAsRestored() throws Exception {
+        hosts.host("a").installationFails = true;
+        assertThatThrownBy(() -> restore("drill")).hasMessageContaining("same command again");
+        assertThatThrownBy(() -> restore("other")).hasMessageContaining("same command again");
+        hosts.host("a").installationFails = false;
+        hosts.host("b").joinFails = true;
+        assertThatThrownBy(() -> restore("drill")).hasMessageContaining("node add --manager");
+        hosts.host("b").joinFails = false;
+        addManager("a");
+        addManager("b");
+        assertThat(hosts.changes).containsOnlyOnce("restore").endsWith("join MANAGER 10.1.0.2");
         assertThat(hosts.nodes.values())
                 .map(node -> node.labels().get("stackctl.public-address"))
                 .containsExactly("a.example.com", "b.example.com");
@@ -311,7 +322,7 @@ class NodeSetupTest {
 
     private boolean addManager(String name) throws Exception {
         try (var cluster = hosts.context.connect()) {
-            return setup("").add(cluster, SshSessions.parse(List.of(name)), Node.Role.MANAGER, "");
+            return setup("").add(cluster, SshSessions.parse(List.of(name)), Node.Role.MANAGER, hosts.replace);
         }
     }
 
@@ -354,7 +365,7 @@ class NodeSetupTest {
         hosts.approval.dryRun = false;
         create("a");
         try (var cluster = hosts.context.connect()) {
-            setup("").add(cluster, SshSessions.parse(List.of("b")), Node.Role.WORKER, "");
+            setup("").add(cluster, SshSessions.parse(List.of("b")), Node.Role.WORKER, hosts.replace);
         }
         assertThat(hosts.changes).endsWith("join WORKER 10.1.0.2");
         assertThat(hosts.output.toString(StandardCharsets.UTF_8)).doesNotContain("WARNING");

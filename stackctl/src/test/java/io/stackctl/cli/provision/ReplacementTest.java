@@ -162,7 +162,8 @@ class ReplacementTest {
         addVolume("demo_data", "old-c");
         hosts.services.add(database().build());
         hosts.volumeFailover = true;
-        assertRefused("c", "", "--replace old-c");
+        assertRefused("c", "old-c", "--allow-empty-volumes");
+        hosts.replace.allowEmptyVolumes = true;
         hosts.add("c", "old-c");
         assertReplacedBy("c");
     }

@@ -28,7 +28,7 @@ class UpgradeOrderTest {
         var setup = new NodeSetup(hosts.context, hosts.logins(), hosts.packages, hosts.approval, hosts.firewall, "");
         setup.create("prod", SshSessions.parse(List.of("a", "b", "c")));
         try (var cluster = hosts.context.connect()) {
-            setup.add(cluster, SshSessions.parse(List.of("d")), Node.Role.WORKER, "");
+            setup.add(cluster, SshSessions.parse(List.of("d")), Node.Role.WORKER, hosts.replace);
         }
         hosts.changes.clear();
         hosts.release("1.1.0");
@@ -62,6 +62,9 @@ class UpgradeOrderTest {
         assertThat(hosts.host("b").access).isTrue();
 
         hosts.host("d").sudo = true;
+        hosts.approval.yes = false;
+        upgrade();
+        hosts.approval.yes = true;
         hosts.approval.dryRun = true;
         upgrade();
         assertThat(hosts.host("d").access).isFalse();

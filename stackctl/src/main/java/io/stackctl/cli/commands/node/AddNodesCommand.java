@@ -7,6 +7,7 @@ import io.stackctl.cli.provision.FirewallOptions;
 import io.stackctl.cli.provision.NodeSetup;
 import io.stackctl.cli.provision.PackageOptions;
 import io.stackctl.cli.provision.PlanOptions;
+import io.stackctl.cli.provision.ReplaceOptions;
 import io.stackctl.cli.provision.SshSessions;
 import io.stackctl.cluster.Node;
 import java.util.ArrayList;
@@ -41,12 +42,8 @@ public final class AddNodesCommand implements Callable<Integer> {
     @Option(names = "--manager", description = "Join as managers instead of workers")
     private boolean manager;
 
-    @Option(
-            names = "--replace",
-            paramLabel = "NODE",
-            description =
-                    "Node that is down and that the host replaces (default: the one with the host's address and name)")
-    private String replaced = "";
+    @Mixin
+    private final ReplaceOptions replace = new ReplaceOptions();
 
     @Option(
             names = "--interface",
@@ -73,7 +70,7 @@ public final class AddNodesCommand implements Callable<Integer> {
         try (var cluster = context.connect();
                 var logins = new SshSessions(context)) {
             if (!new NodeSetup(context, logins, packages, approval, firewall, networkInterface)
-                    .add(cluster, addresses, manager ? Node.Role.MANAGER : Node.Role.WORKER, replaced)) {
+                    .add(cluster, addresses, manager ? Node.Role.MANAGER : Node.Role.WORKER, replace)) {
                 return ExitCode.SUCCESS.number();
             }
         }

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
@@ -150,21 +150,15 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         context.printNotice("Before you run commands on the restored cluster, select it with: stackctl context use "
                 + hosts.contextName());
         try (var client = context.inContext(hosts.contextName()).connect()) {
-            var restored = result.get();
-            if (restored != null && !file.isEmpty()) {
+            var restored = Objects.requireNonNull(result.get());
+            if (!file.isEmpty()) {
                 return afterFileRestore(client, restored);
-            }
-            if (restored == null) {
-                context.printNotice(
-                        "An earlier run restored the cluster state, so that run's choice of backup applies.");
             }
             if (repository.detach) {
                 context.printNotice(RestoreWait.FOLLOW_HINT);
                 return ExitCode.SUCCESS;
             }
-            return restored == null
-                    ? new RestoreWait(context, client, context.clock().instant(), List.of(), repository.timeout).run()
-                    : new RestoreWait(context, client, restored, repository.timeout).run();
+            return new RestoreWait(context, client, restored, repository.timeout).run();
         }
     }
 
@@ -245,7 +239,10 @@ public final class RestoreClusterCommand implements Callable<Integer> {
             context.printLine("Current node (" + restored.node() + ") is its only manager.");
         }
         context.printLine("");
-        if (!file.isEmpty()) {
+        if (!hosts.logins.isEmpty() && !file.isEmpty()) {
+            // The new servers may have the former managers' names, and must not be told to leave.
+            context.printNotice("Keep the former managers off: with their old data, they can form a second cluster.");
+        } else if (!file.isEmpty()) {
             RemovedManagersNotice.printNotice(context, restored.removedManagers());
         } else if (!restored.removedManagers().isEmpty()) {
             // After a test restore, these nodes still run the original cluster, so they must not be told to leave it.

@@ -53,19 +53,10 @@ final class RestoreWait {
             ClusterClient client,
             DisasterRecoveryClient.RestoreResult restored,
             Optional<Duration> timeout) {
-        this(context, client, restored.metadata().takenAt(), restored.missingVolumes(), timeout);
-    }
-
-    RestoreWait(
-            CommandContext context,
-            ClusterClient client,
-            Instant takenAt,
-            List<String> missingVolumes,
-            Optional<Duration> timeout) {
         this.context = context;
         this.client = client;
-        this.takenAt = takenAt;
-        this.missingVolumes = missingVolumes;
+        this.takenAt = restored.metadata().takenAt();
+        this.missingVolumes = restored.missingVolumes();
         this.timeout = timeout;
         this.countdown =
                 new Countdown(Optional.of(timeout.orElse(Limits.WAIT_TIMEOUT)).filter(Duration::isPositive));
