@@ -26,8 +26,8 @@ services:
       ETCD_ADVERTISE_CLIENT_URLS: "http://etcd{{.Task.Slot}}:2379"
       ETCD_INITIAL_ADVERTISE_PEER_URLS: "http://etcd{{.Task.Slot}}:2380"
       ETCD_INITIAL_CLUSTER: etcd1=http://etcd1:2380,etcd2=http://etcd2:2380,etcd3=http://etcd3:2380
-      ETCD_AUTO_COMPACTION_RETENTION: "1"    # hours; without it, etcd's history grows until it refuses writes
-      ETCD_PRE_VOTE: "true"                  # a member that returns does not force an election
+      ETCD_ENABLE_V2: "true"    # see patroni.yml
+      ETCD_PRE_VOTE: "true"     # a member that returns does not force an election
     volumes: [etcd:/data]
     deploy:
       replicas: 3

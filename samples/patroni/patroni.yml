@@ -1,7 +1,9 @@
 # The names, addresses and passwords are in docker-compose.yml.
 scope: pg
 
-etcd3:
+# Do not use `etcd3` with Patroni 3.0.2. That client renews the leader key without checking its owner, so a former primary
+# that returns from a partition can take over again, which loses commits. This one uses compare-and-swap.
+etcd:
   hosts: [etcd1:2379, etcd2:2379, etcd3:2379]
 
 restapi:
