@@ -28,6 +28,9 @@ public final class UsedVolumes {
     private static final Logger LOG = LoggerFactory.getLogger(UsedVolumes.class);
     private static final String MARKER = "stackctl-used";
 
+    /** Beside {@code _data}: a symbolic link, because that is created atomically, whose target is that directory's identity. */
+    private static final String PIN = "stackctl-pinned";
+
     /** The names that the engine accepts, all of which are safe as file names. */
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,254}");
 
@@ -86,6 +89,7 @@ public final class UsedVolumes {
         sync(entry.get().resolve(".."));
         var marker = marker(volume.get());
         if (marker.isPresent()) {
+            Files.deleteIfExists(marker.get().resolveSibling(PIN));
             create(marker.get());
             create(entry.get().resolve(MARKER));
         }
@@ -111,6 +115,21 @@ public final class UsedVolumes {
             create(entry.get().resolve(MARKER));
         }
         return condition(name);
+    }
+
+    /** Remembers which directory holds the volume's data, until the next {@link #recordAsOriginal}. The marker outlives that directory. */
+    public static void pin(VolumeDirectory data, long identity) throws IOException {
+        Path pin = data.path().resolveSibling(PIN);
+        if (!Files.isSymbolicLink(pin)) {
+            Files.createSymbolicLink(pin, Path.of(Long.toHexString(identity)));
+            sync(pin.resolveSibling("."));
+        }
+    }
+
+    public static boolean isPinnedToAnother(VolumeDirectory data, long identity) throws IOException {
+        Path pin = data.path().resolveSibling(PIN);
+        return Files.isSymbolicLink(pin)
+                && !Files.readSymbolicLink(pin).toString().equals(Long.toHexString(identity));
     }
 
     public void forget(String name) throws IOException {

@@ -107,9 +107,13 @@ public final class Mirror implements AutoCloseable {
         return copy;
     }
 
-    /** Changes if the source directory is replaced; 0 if that cannot be detected. */
-    public long sourceIdentity() {
-        return sourceIdentity.orElse(0);
+    /** Changes if the directory is replaced. It omits the device number, which a reboot may change. */
+    public static long lastingIdentity(Path directory) throws IOException {
+        try (var libc = new Libc();
+                var root = OpenFile.root(libc, directory)) {
+            FileStatus status = root.status();
+            return LongTable.hash(LongTable.hash(0, status.inode()), status.birthNanos());
+        }
     }
 
     /** Writes the {@link FileStamps} of the copy. */

@@ -77,10 +77,27 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
             }
             Optional<EngineVolumes.Volume> volume = engine.find(name);
             if (volume.isPresent()) {
-                directories.put(name, SyncStore.plainDirectory(volume.get()));
+                Path directory = SyncStore.plainDirectory(volume.get());
+                requireSameDirectory(name, new VolumeDirectory(directory), pass);
+                directories.put(name, directory);
             }
         }
         return directories;
+    }
+
+    /** A database initializes a replaced directory within seconds, and a new target has no copy with which to compare it. */
+    private void requireSameDirectory(String name, VolumeDirectory directory, SyncSend.Pass pass)
+            throws IOException, RuntimeFailure {
+        long identity = Mirror.lastingIdentity(directory.path());
+        if (UsedVolumes.isPinnedToAnother(directory, identity)) {
+            throw new IOException("the directory of volume " + name
+                    + " was replaced; switch to its standby with `stackctl volume promote --force " + name
+                    + "`, or accept the new data with `stackctl volume move --use-existing " + name + " "
+                    + runtime.describe().hostname() + "`");
+        }
+        if (pass == SyncSend.Pass.CONSISTENT) {
+            UsedVolumes.pin(directory, identity);
+        }
     }
 
     private void requireStoppedIfFinal(List<String> volumes, SyncSend.Pass pass) throws IOException, RuntimeFailure {
@@ -121,7 +138,7 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
                 .setLargestFile(summary.largestFile())
                 .setSparse(summary.sparse())
                 .setEmpty(new VolumeDirectory(mirror.directory()).isEmpty())
-                .setIdentity(mirror.sourceIdentity())
+                .setIdentity(Mirror.lastingIdentity(SyncStore.plainDirectory(volume.get())))
                 .build();
     }
 

@@ -55,12 +55,13 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
         }
     }
 
-    /** Catches the losses that the source cannot see, such as a disk that is not mounted, or the loss of its own records. */
+    /** Catches a source that has lost its own records along with the volume. */
     private void requireNotLost(String name, SyncOffer offer, SyncOffer kept) throws IOException {
         boolean replaced = offer.getAbsent() || offer.getIdentity() != kept.getIdentity();
         if (command.getSameSource() && replaced && offer.getEmpty() && !kept.getEmpty()) {
             throw new IOException("the source has lost the files of volume " + name
-                    + ", so the standby is kept; switch to it with `stackctl volume promote --force " + name + "`");
+                    + ", so the standby is kept; switch to it with `stackctl volume promote --force " + name
+                    + "`, or delete it with `stackctl volume rm --node NODE " + name + "`");
         }
     }
 

@@ -187,7 +187,7 @@ class SyncTest {
         sync("1", "");
 
         shell(source, "mv ../_data ../unmounted; mkdir ../_data");
-        assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("has lost the files");
+        assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("was replaced");
         source.remove("data");
         assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("has disappeared");
         source.write("data", "initialized");
@@ -198,6 +198,22 @@ class SyncTest {
 
         install("1");
         assertRows("one");
+    }
+
+    @Test
+    void aReplacedDirectoryIsSentToNoNodeUntilItIsAccepted() throws Exception {
+        used.remember("data");
+        sync("1", "");
+        shell(source, "cd ..; mv _data lost; mkdir _data; echo initialized >_data/rows");
+        used.remember("data");
+
+        assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("was replaced");
+        // A third node has no earlier copy with which to compare.
+        assertThatThrownBy(() -> sync("2", "")).hasMessageContaining("was replaced");
+
+        used.recordAsOriginal("data");
+        sync("2", "1");
+        assertThat(stored("data", "2").resolve("rows")).hasContent("initialized");
     }
 
     @Test
