@@ -77,11 +77,11 @@ public final class SiteScenario {
             results.add("All failures: acknowledged writes", client.site().name(), "", client.acknowledged());
             results.add("All failures: writes lost, as announced", client.site().name(), "", client.lost());
         }
+        standby.ifPresent(StandbySite::checkPrompts);
         if (standby.isPresent()
                 && (options.phases().contains("cost") || options.phases().contains("drain"))) {
             runLargePhases(standby.get());
         }
-        standby.ifPresent(StandbySite::checkPrompts);
     }
 
     private void runLargePhases(StandbySite site) throws IOException {
@@ -95,27 +95,46 @@ public final class SiteScenario {
         var cost = new StandbyCost(cluster, site, results);
         cost.fill(options.mebibytes());
         if (options.phases().contains("cost")) {
-            cost.measure(options.rounds());
+            cost.measure();
         } else {
             cost.resumeCopies();
         }
         if (options.phases().contains("drain")) {
-            var lastLoss = site.lastLoss(cluster.member(1));
-            eachNode("Drain and reboot", SiteScenario::drainAndPowerOff, this::bootAndActivate);
-            assertThat(site.lastLoss(cluster.member(1)))
-                    .as("the last failover, which no drain may cause")
-                    .isEqualTo(lastLoss);
+            drainEachNode(site, clients.getFirst());
         }
     }
 
-    private static void drainAndPowerOff(Member member) {
-        member.good("node", "update", "--availability=drain", "--wait", member.name());
-        member.host().powerOff();
+    /** The database's node goes last, after that of its standby. Any other order makes more full copies. */
+    private void drainEachNode(StandbySite site, SiteClient client) {
+        var database = cluster.member(site.awaitRedundancy());
+        var lastLoss = site.lastLoss(database);
+        var last = List.of(cluster.member(site.standbyNode()), database);
+        var order = new ArrayList<>(cluster.members());
+        order.sort(Comparator.comparingInt(last::indexOf));
+        for (var member : order.subList(order.size() - options.rounds(), order.size())) {
+            site.awaitRedundancy();
+            log("draining " + member.name());
+            var since = Instant.now();
+            member.good("node", "update", "--availability=drain", "--wait", member.name());
+            member.host().powerOff();
+            verify(cluster.managersBut(member));
+            boot(member);
+            cluster.leader().good("node", "update", "--availability=active", member.name());
+            cluster.awaitWhole();
+            verify(cluster.members());
+            results.add(
+                    outageRow("Drain and reboot", member.equals(database)),
+                    site.name(),
+                    client.longestGap(since, member));
+        }
+        site.checkCertificate();
+        assertThat(site.lastLoss(database))
+                .as("the last failover, which no drain may cause")
+                .isEqualTo(lastLoss);
     }
 
-    private void bootAndActivate(Member member) {
-        boot(member);
-        cluster.leader().good("node", "update", "--availability=active", member.name());
+    private static String outageRow(String event, boolean hadDatabase) {
+        return event + " of " + (hadDatabase ? "the database's node" : "another node") + ": time without writes";
     }
 
     private void deploy(Site site) throws IOException {
@@ -146,9 +165,8 @@ public final class SiteScenario {
             verify(cluster.members());
             for (int index = 0; index < clients.size(); index++) {
                 var client = clients.get(index);
-                var node = before.get(index).equals(victim.name()) ? "the database's node" : "another node";
                 results.add(
-                        event + " of " + node + ": time without writes",
+                        outageRow(event, before.get(index).equals(victim.name())),
                         client.site().name(),
                         client.longestGap(since, victim));
             }

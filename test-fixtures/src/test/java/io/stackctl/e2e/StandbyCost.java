@@ -35,9 +35,9 @@ record StandbyCost(LabCluster cluster, StandbySite site, SiteScenario.Results re
         site.awaitCopy(StandbySite.DATA, now);
     }
 
-    /** Runs the load without copies, and then for that many intervals with them. */
-    void measure(int intervals) throws IOException {
-        var duration = StandbySite.INTERVAL.multipliedBy(intervals);
+    /** Runs the load without copies, and then for two intervals with them. */
+    void measure() throws IOException {
+        var duration = StandbySite.INTERVAL.multipliedBy(2);
         results.add(
                 "`pgbench` without copies: transactions per second", site.name(), "", pgbench(duration.dividedBy(3)));
         resumeCopies();
@@ -70,8 +70,7 @@ record StandbyCost(LabCluster cluster, StandbySite site, SiteScenario.Results re
         results.add("`pgbench` with copies: highest age of the standby", site.name(), "s", (double) ages.getMax());
         watch.kill();
         measurePauses(events);
-        var target = cluster.member(
-                StandbySite.standby(source, StandbySite.DATA).path("Node").asString());
+        var target = cluster.member(site.standbyNode());
         measureDisk("Disk: the volume", source, "volumes/" + StandbySite.DATA + "/_data");
         measureDisk("Disk: its mirror on the same node", source, "stackctl-scratch-*");
         measureDisk("Disk: the standby", target, "stackctl-standby");

@@ -171,9 +171,7 @@ final class StandbySite implements Site {
 
     @Override
     public String awaitRedundancy() {
-        assertThat(https.certificates())
-                .as("the certificates that clients have received")
-                .hasSize(1);
+        checkCertificate();
         var firstResponse = https.firstResponse();
         cluster.awaitRunning(manager, "shop", 4);
         awaitCopy(CERTIFICATES, firstResponse);
@@ -192,6 +190,16 @@ final class StandbySite implements Site {
         var line = "echo n | %s -qc '%s --host unix://%s %s' /dev/null"
                 .formatted(Commands.path("script", "bsdutils"), Member.STACKCTL, manager.socket(), command);
         return String.join("\n", Commands.output("sh", "-c", line));
+    }
+
+    void checkCertificate() {
+        assertThat(https.certificates())
+                .as("the certificates that clients have received")
+                .hasSize(1);
+    }
+
+    String standbyNode() {
+        return standby(manager, DATA).path("Node").asString();
     }
 
     String databaseNode() {
