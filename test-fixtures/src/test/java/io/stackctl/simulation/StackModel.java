@@ -274,7 +274,8 @@ final class StackModel implements Invariant {
                         expected.changed(),
                         expected.steps(),
                         List.of(),
-                        expected.rollback()));
+                        expected.rollback(),
+                        /* planUnknown= */ false));
         switch (verdict) {
             case Verdict.InProgress _ -> {
                 nearEnd = status.phase() != StackPhase.PAUSED && !rolls;

@@ -55,6 +55,26 @@ final class StackControlTest {
         assertThat(reply.getStepsList()).isEqualTo(plan.getStepsList());
     }
 
+    /** A client repeats a request whose response was lost with the leader, and then waits for that revision. */
+    @Test
+    void aRepeatedRequestNamesItsOwnRevisionEvenAfterALaterDeploy() {
+        settled("app:1");
+        var deploy = request("app:2").build();
+        var rollback = RollbackStackRequest.newBuilder()
+                .setRequestId("rollback")
+                .setName("demo")
+                .build();
+        world.control().deploy(deploy);
+        settles();
+        world.control().rollbackStack(rollback);
+        settles();
+        settled("app:4");
+
+        assertThat(world.control().deploy(deploy).getStackRevision()).isEqualTo(2);
+        assertThat(world.control().deploy(deploy).getChanged()).isTrue();
+        assertThat(world.control().rollbackStack(rollback).getStackRevision()).isEqualTo(3);
+    }
+
     @Test
     void aPlanThatIsStaleChangesNothing() {
         settled("app:1");

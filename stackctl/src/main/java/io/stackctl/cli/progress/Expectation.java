@@ -17,6 +17,7 @@ import java.util.List;
  * @param steps the steps of the deploy's plan
  * @param uncheckedServices services whose registry could not be checked for a newer image
  * @param rollback whether a rollback was requested, so that having rolled back counts as success
+ * @param planUnknown whether the reply was to a retry, so that any service may have changed
  */
 public record Expectation(
         Revision revision,
@@ -24,22 +25,24 @@ public record Expectation(
         boolean changed,
         List<PlanStep> steps,
         List<String> uncheckedServices,
-        boolean rollback) {
+        boolean rollback,
+        boolean planUnknown) {
     public Expectation(Revision revision, long stackRevision, boolean changed, List<PlanStep> steps) {
-        this(revision, stackRevision, changed, steps, List.of(), false);
+        this(revision, stackRevision, changed, steps, List.of(), false, false);
     }
 
     /** Whether the plan creates or changes the service. */
     boolean changes(String service) {
         var subject = new Subject(ObjectKind.SERVICE, service);
-        return steps.stream()
-                .anyMatch(step -> step.subject().equals(subject)
-                        && (step instanceof PlanStep.Create || step instanceof PlanStep.Change));
+        return planUnknown
+                || steps.stream()
+                        .anyMatch(step -> step.subject().equals(subject)
+                                && (step instanceof PlanStep.Create || step instanceof PlanStep.Change));
     }
 
     /** Returns a copy for a requested rollback. */
     public Expectation forRollback() {
-        return new Expectation(revision, stackRevision, changed, steps, uncheckedServices, true);
+        return new Expectation(revision, stackRevision, changed, steps, uncheckedServices, true, planUnknown);
     }
 
     /** Returns the expectation for a single service, whose version takes the place of the stack revision. */
@@ -50,6 +53,7 @@ public record Expectation(
                 service.changed(),
                 service.steps(),
                 service.uncheckedServices(),
+                false,
                 false);
     }
 
@@ -60,7 +64,8 @@ public record Expectation(
                 deployed.changed(),
                 deployed.steps(),
                 deployed.uncheckedServices(),
-                false);
+                false,
+                deployed.changed() && deployed.steps().isEmpty());
     }
 
     /**

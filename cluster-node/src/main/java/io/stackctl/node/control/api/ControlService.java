@@ -181,7 +181,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             var stacks = List.of(message.getName());
             try (var _ = lockForWrite(
                     message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "rollback")) {
-                return DeployReplies.reply(Replies.await(loop.submit(request)));
+                return DeployReplies.reply(Replies.await(loop.submit(request)), message.getName(), publisher.state());
             }
         });
     }

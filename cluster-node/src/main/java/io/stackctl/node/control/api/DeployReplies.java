@@ -3,6 +3,8 @@ package io.stackctl.node.control.api;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.node.control.loop.PolicyRefusals;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.registry.UncheckedImages;
@@ -16,12 +18,14 @@ import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.view.StackPhase;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.PlanCodec;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.PlanMessage;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -39,14 +43,15 @@ final class DeployReplies {
      */
     static DeployReply reply(
             StackRequests.Deployed deployed, String stack, UncheckedImages unchecked, ClusterState after) {
-        var reply =
-                reply(deployed).toBuilder().addAllWarnings(unchecked.warnings()).addAllUnchecked(unchecked.services());
+        var reply = reply(deployed, stack, after).toBuilder()
+                .addAllWarnings(unchecked.warnings())
+                .addAllUnchecked(unchecked.services());
         deployed.plan().ifPresent(plan -> reply.addAllWarnings(unchangedTaskWarnings(after, plan)));
         DataPathWarning.warning(after, stack).ifPresent(reply::addWarnings);
         return reply.build();
     }
 
-    static DeployReply reply(StackRequests.Deployed deployed) {
+    static DeployReply reply(StackRequests.Deployed deployed, String stack, ClusterState after) {
         var reply = DeployReply.newBuilder().setRevision(deployed.revision().value());
         deployed.plan().ifPresent(plan -> {
             reply.addAllWarnings(plan.warnings());
@@ -54,7 +59,19 @@ final class DeployReplies {
             plan.steps().forEach(step -> reply.addSteps(PlanCodec.toMessage(step)));
             plan.dataLoss().forEach(loss -> reply.addDataLoss(PlanCodec.toMessage(loss)));
         });
+        deployed.firstAppliedAt().ifPresent(time -> addRevisionAt(reply, time, stack, after));
         return reply.build();
+    }
+
+    /** A retry has no plan. Without its revision, the client would take its own release for someone else's. */
+    private static void addRevisionAt(DeployReply.Builder reply, Instant time, String stack, ClusterState state) {
+        for (StackRevision revision :
+                StackPhase.find(state, stack, false).map(Stack::revisions).orElse(List.of())) {
+            if (!revision.at().isAfter(time)) {
+                reply.setStackRevision(revision.number())
+                        .setChanged(revision.at().equals(time));
+            }
+        }
     }
 
     /**

@@ -323,7 +323,8 @@ final class Leadership {
             retries.addLast(submission);
             return;
         }
-        requests.plan(submission, iteration, new Request.Context(clock.now(), ids));
+        // The reply to a retry finds what the request created by the time of its transaction.
+        requests.plan(submission, iteration, new Request.Context(iteration.time(), ids));
     }
 
     private void commitLeaderChanges(LoopIteration iteration) throws InterruptedException {

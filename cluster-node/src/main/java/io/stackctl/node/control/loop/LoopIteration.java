@@ -95,4 +95,8 @@ final class LoopIteration {
     private void forEachWaiter(Consumer<Waiter> action) {
         waiters.forEach(action);
     }
+
+    Instant time() {
+        return now;
+    }
 }

@@ -21,6 +21,7 @@ import io.stackctl.plan.StackRemoval;
 import io.stackctl.plan.StackRollback;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.StackSpec;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,11 @@ public final class StackRequests {
     private StackRequests() {}
 
     /** The result of a deploy. The plan is empty for a retry of a completed request. */
-    public record Deployed(Revision revision, Optional<StackPlan> plan) {}
+    public record Deployed(Revision revision, Optional<StackPlan> plan, Optional<Instant> firstAppliedAt) {
+        static Deployed ofRetry(Answered result) {
+            return new Deployed(result.revision(), Optional.empty(), Optional.of(result.at()));
+        }
+    }
 
     /**
      * Deploys a stack.
@@ -74,7 +79,7 @@ public final class StackRequests {
 
         @Override
         public Deployed replyToRetry(Answered result) {
-            return new Deployed(result.revision(), Optional.empty());
+            return Deployed.ofRetry(result);
         }
     }
 
@@ -88,7 +93,7 @@ public final class StackRequests {
             case io.stackctl.plan.Planned.Accepted(var plan) ->
                 new Request.Planned.Accepted<>(
                         LoginChanges.addTo(before, plan.changes(), logins),
-                        revision -> new Deployed(revision, Optional.of(plan)));
+                        revision -> new Deployed(revision, Optional.of(plan), Optional.empty()));
         };
     }
 
@@ -119,7 +124,7 @@ public final class StackRequests {
 
         @Override
         public Deployed replyToRetry(Answered result) {
-            return new Deployed(result.revision(), Optional.empty());
+            return Deployed.ofRetry(result);
         }
     }
 
