@@ -117,8 +117,7 @@ class FirewalledNodeTest {
     @Tag("e2e")
     void ufwsBlockedPortsAreNamedAndARestartLosesNoRequest() throws IOException {
         var ufw = PackageLayer.with("ufw");
-        // The default of every engine. The nftables backend has no DOCKER-USER chain to get past ufw's forward policy.
-        cluster = LabCluster.found(Lab.start(2, List.of(), Map.of("DOCKER_FIREWALL_BACKEND", "iptables")), 1);
+        cluster = LabCluster.found(Lab.withIptablesBackend(2), 1);
         var manager = cluster.member(1);
         node = cluster.member(2);
         run(ufw, "ufw allow 2377/tcp\nufw --force enable");

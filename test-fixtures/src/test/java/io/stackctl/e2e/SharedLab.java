@@ -2,6 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.fixtures.lab.Lab;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ final class SharedLab implements BeforeAllCallback, BeforeEachCallback, AfterTes
                     throw beyondRepair;
                 }
             }
-            cluster = Optional.of(LabCluster.found(MANAGERS, WORKERS));
+            cluster = Optional.of(LabCluster.found(Lab.withIptablesBackend(MANAGERS + WORKERS), MANAGERS));
             return cluster.get();
         }
 
