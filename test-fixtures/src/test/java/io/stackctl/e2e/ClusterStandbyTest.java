@@ -62,7 +62,8 @@ class ClusterStandbyTest {
         assertThat(worker.tasksRunning()).isEmpty();
         assertThat(file(worker, "s_data", "late")).exists();
 
-        manager.good("node", "update", "--availability", "drain", manager.name());
+        manager.good("node", "update", "--availability", "drain", "--wait", "--timeout=3m", manager.name());
+        assertThat(worker.tasksRunning()).as("when the drain has ended").hasSize(1);
         assertThat(awaitStart(worker, 3).getFirst()).isEqualTo(lines(manager));
         String kept = manager.good("volume", "ls", "-q", "--filter", "name=s_data.replaced-")
                 .strip();

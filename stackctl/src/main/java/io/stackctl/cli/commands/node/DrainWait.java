@@ -36,6 +36,8 @@ final class DrainWait {
     /** {@code name} is the node as the user specified it. */
     ExitCode run(NodeId node, String name) throws ClusterException, InterruptedException {
         var volumes = new DrainedVolumes(context, client, node);
+        // A small volume can switch between two polls.
+        var _ = volumes.switching();
         var message = "";
         while (true) {
             var response = client.tasksOn(List.of(node.value()));
@@ -51,7 +53,9 @@ final class DrainWait {
             // A switch copies its last changes after the tasks have stopped, so the node is still needed then.
             boolean tasksDone = remaining.isEmpty() || !pinnedTasks(node).isEmpty();
             var switching = tasksDone ? volumes.switching() : "";
-            if (tasksDone && switching.isEmpty()) {
+            // If this node is the leader, a reboot before the services run again would add an election to their outage.
+            var restarting = remaining.isEmpty() && switching.isEmpty() ? volumes.restarting() : "";
+            if (tasksDone && switching.isEmpty() && restarting.isEmpty()) {
                 if (remaining.isEmpty()) {
                     return ExitCode.SUCCESS;
                 }
@@ -59,10 +63,7 @@ final class DrainWait {
                     return ExitCode.CANNOT_BE_PLACED;
                 }
             }
-            var status = name
-                    + (switching.isEmpty()
-                            ? " is still running " + remaining
-                            : " is switching volumes to their standbys: " + switching);
+            var status = name + describe(remaining, switching, restarting);
             if (!status.equals(message)) {
                 context.printNotice(status);
                 message = status;
@@ -76,6 +77,15 @@ final class DrainWait {
             }
             TimeUnit.NANOSECONDS.sleep(Limits.DRAIN_POLL_INTERVAL.toNanos());
         }
+    }
+
+    private static String describe(String remaining, String switching, String restarting) {
+        if (!restarting.isEmpty()) {
+            return " has handed over its volumes; waiting for the start of " + restarting;
+        }
+        return switching.isEmpty()
+                ? " is still running " + remaining
+                : " is switching volumes to their standbys: " + switching;
     }
 
     /** Reads the tasks again, because a switch may have just ended. Returns whether any are pinned. */

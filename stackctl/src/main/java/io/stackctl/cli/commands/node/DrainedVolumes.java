@@ -8,8 +8,13 @@ import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.transfer.TransferProgress;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** The volumes that services use on a drained node. */
 final class DrainedVolumes {
@@ -19,6 +24,7 @@ final class DrainedVolumes {
     private final CommandContext context;
     private final ClusterClient client;
     private final NodeId node;
+    private final Set<String> switchedServices = new HashSet<>();
 
     DrainedVolumes(CommandContext context, ClusterClient client, NodeId node) {
         this.context = context;
@@ -31,11 +37,31 @@ final class DrainedVolumes {
         var names = new ArrayList<String>();
         for (var volume : onNode(List.of())) {
             if (switchesByItself(volume)) {
+                switchedServices.addAll(volume.services());
                 var error = volume.standby().orElseThrow().error();
                 names.add(volume.name() + (error.isEmpty() ? "" : " (last error: " + error + ")"));
             }
         }
         return String.join(", ", names);
+    }
+
+    /** Lists the services that {@link #switching} has seen and that do not run again yet; empty if there are none. */
+    String restarting() throws ClusterException, InterruptedException {
+        if (switchedServices.isEmpty()) {
+            return "";
+        }
+        var names = new ArrayList<String>();
+        for (var service : client.tasks(Optional.empty(), List.of()).services()) {
+            if (switchedServices.contains(service.name())
+                    && service.tasks().stream().anyMatch(DrainedVolumes::isStarting)) {
+                names.add(service.name());
+            }
+        }
+        return String.join(", ", names);
+    }
+
+    private static boolean isStarting(Task task) {
+        return task.alive() && task.occupiesSlot() && task.phase() != Phase.RUNNING;
     }
 
     /** Moves the other volumes, and continues after a failure. Returns whether all of them have moved. */
