@@ -29,6 +29,29 @@ public final class BackupFile {
     /** The contents of a backup. */
     public record Content(BackupLabel label, ClusterState state) {}
 
+    /** The slow part of writing a backup. Files can share it, because {@link DataCipher} derives a new key from it for each. */
+    public static final class Key {
+        private final Passphrase passphrase;
+        private final int rounds;
+        private final byte[] salt = new byte[SALT_BYTES];
+        private final byte[] derived;
+
+        public Key(Passphrase passphrase) {
+            this(passphrase, DisasterRecoveryLimits.BACKUP_KEY_ROUNDS);
+        }
+
+        Key(Passphrase passphrase, int rounds) {
+            this.passphrase = passphrase;
+            this.rounds = rounds;
+            new SecureRandom().nextBytes(salt);
+            this.derived = passphrase.key(salt, rounds);
+        }
+
+        public boolean isFor(Passphrase other) {
+            return passphrase.equals(other);
+        }
+    }
+
     /**
      * Writes the state, holding one encrypted part (see {@link StateParts}) in memory at a time. Leaves the stream
      * open.
@@ -40,10 +63,13 @@ public final class BackupFile {
 
     static void write(OutputStream stream, ClusterState state, BackupLabel label, Passphrase passphrase, int rounds)
             throws IOException {
-        var salt = new byte[SALT_BYTES];
-        new SecureRandom().nextBytes(salt);
-        var cipher = new DataCipher(passphrase.key(salt, rounds));
-        var header = new BackupHeader(state.settings().format(), label, rounds, Bytes.of(salt), Bytes.of(cipher.id()))
+        write(stream, state, label, new Key(passphrase, rounds));
+    }
+
+    public static void write(OutputStream stream, ClusterState state, BackupLabel label, Key key) throws IOException {
+        var cipher = new DataCipher(key.derived);
+        var header = new BackupHeader(
+                        state.settings().format(), label, key.rounds, Bytes.of(key.salt), Bytes.of(cipher.id()))
                 .bytes();
         var output = new DataOutputStream(new BufferedOutputStream(stream));
         output.write(header);

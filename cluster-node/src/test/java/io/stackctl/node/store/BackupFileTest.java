@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,22 @@ class BackupFileTest {
         var bytes = new ByteArrayOutputStream();
         BackupFile.write(bytes, state, LABEL, PASSPHRASE, ROUNDS);
         return Files.write(directory.resolve("backup"), bytes.toByteArray());
+    }
+
+    @Test
+    void filesThatShareAKeyDifferAndOpenWithThePassphrase() throws Exception {
+        var key = new BackupFile.Key(PASSPHRASE, ROUNDS);
+        var state = anyState();
+        for (var name : List.of("first", "second")) {
+            try (var output = Files.newOutputStream(directory.resolve(name))) {
+                BackupFile.write(output, state, LABEL, key);
+            }
+            assertThat(BackupFile.read(directory.resolve(name), PASSPHRASE).state())
+                    .isEqualTo(state);
+        }
+        assertThat(Files.mismatch(directory.resolve("first"), directory.resolve("second")))
+                .isNotNegative();
+        assertThat(key.isFor(new Passphrase("another long passphrase"))).isFalse();
     }
 
     private static String text(Path file) throws Exception {

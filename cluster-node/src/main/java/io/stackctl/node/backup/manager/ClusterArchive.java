@@ -10,6 +10,7 @@ import io.stackctl.cluster.StoredImage;
 import io.stackctl.node.store.BackupFile;
 import io.stackctl.node.store.BackupLabel;
 import io.stackctl.node.store.DurableFiles;
+import io.stackctl.node.store.Passphrase;
 import io.stackctl.node.volume.manager.AbortCheck;
 import io.stackctl.node.volume.manager.Refusals;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
@@ -27,9 +29,14 @@ import java.util.stream.Stream;
  * {@code cluster backup}, so the nodes' repository key cannot decrypt it.
  *
  * @param images this manager's directory of image layers; empty if the manager has no data directory
+ * @param lastKey kept because deriving it takes about as long as restic's incremental backup
  */
-record ClusterArchive(NodeId self, Optional<Path> images) {
+record ClusterArchive(NodeId self, Optional<Path> images, AtomicReference<Optional<BackupFile.Key>> lastKey) {
     static final String STATE_FILE = BackupSnapshot.path(Subject.of(Kind.CLUSTER));
+
+    ClusterArchive(NodeId self, Optional<Path> images) {
+        this(self, images, new AtomicReference<>(Optional.empty()));
+    }
 
     static List<StoredImage.Blob> blobs(ClusterState state) {
         return state.images()
@@ -51,6 +58,12 @@ record ClusterArchive(NodeId self, Optional<Path> images) {
                 .toList();
     }
 
+    private BackupFile.Key key(Passphrase passphrase) {
+        var key = lastKey.get().filter(last -> last.isFor(passphrase)).orElseGet(() -> new BackupFile.Key(passphrase));
+        lastKey.set(Optional.of(key));
+        return key;
+    }
+
     void save(ClusterState state, OpenRepository repository, List<String> tags, AbortCheck guard)
             throws StatusException, InterruptedException {
         var layers = images.orElseThrow(() -> Refusals.refused("this manager has no data directory"))
@@ -62,7 +75,7 @@ record ClusterArchive(NodeId self, Optional<Path> images) {
             try {
                 DurableFiles.createPrivateDirectory(layers);
                 try (var output = Files.newOutputStream(file)) {
-                    BackupFile.write(output, state, BackupLabel.of(state, self, now), repository.passphrase());
+                    BackupFile.write(output, state, BackupLabel.of(state, self, now), key(repository.passphrase()));
                 }
                 long size = Files.size(file)
                         + blobs(state).stream()
