@@ -10,8 +10,8 @@ import io.stackctl.wire.proto.SyncCommand;
 import io.stackctl.wire.proto.SyncReceive;
 import io.stackctl.wire.proto.SyncSend;
 import io.stackctl.wire.proto.VolumeCommand;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -44,22 +44,25 @@ final class VolumeSync {
         this.volumes = volumes;
         this.from = from;
         this.to = to;
-        List<StandbyState.Copy> standbys = standbysOn(state, volumes, to);
-        standbys.stream().map(StandbyState.Copy::id).distinct().forEach(receive::addKeep);
-        receive.setSameSource(standbys.stream().noneMatch(StandbyState.Copy::outdated));
+        for (String name : volumes) {
+            receive.addKeep(
+                    standbyOn(state, name, to).map(StandbyState.Copy::id).orElse(""));
+        }
+        receive.setSameSource(standbysOn(state, volumes, to).stream().noneMatch(StandbyState.Copy::outdated));
     }
 
     static List<StandbyState.Copy> standbysOn(ClusterState state, List<String> volumes, NodeId node) {
-        var copies = new ArrayList<StandbyState.Copy>();
-        for (String name : volumes) {
-            state.volumes()
-                    .get(name)
-                    .flatMap(LocalVolume::standby)
-                    .flatMap(StandbyState::copy)
-                    .ifPresent(copies::add);
-        }
-        copies.removeIf(copy -> !copy.node().equals(node.value()));
-        return copies;
+        return volumes.stream()
+                .flatMap(name -> standbyOn(state, name, node).stream())
+                .toList();
+    }
+
+    private static Optional<StandbyState.Copy> standbyOn(ClusterState state, String volume, NodeId node) {
+        return state.volumes()
+                .get(volume)
+                .flatMap(LocalVolume::standby)
+                .flatMap(StandbyState::copy)
+                .filter(copy -> copy.node().equals(node.value()));
     }
 
     /** Returns when the target has the verified copy on disk under the ID {@code copy}. {@code expectedBytes} is 0 if unknown. */

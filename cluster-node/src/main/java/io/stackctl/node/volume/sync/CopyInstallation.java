@@ -58,7 +58,7 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
     private Member verify(String name) throws IOException, RuntimeFailure, InterruptedException {
         store.requireInstallable(name);
         requireUnused(store.engine(), name);
-        SyncedCopy copy = store.find(name, List.of(command.getCopy())).orElseThrow(() -> unusable(name, "missing"));
+        SyncedCopy copy = store.find(name, command.getCopy()).orElseThrow(() -> unusable(name, "missing"));
         SyncSeal seal = copy.seal().orElseThrow();
         String keptName =
                 name + VolumeLines.REPLACED_INFIX + TIMESTAMP.format(Instant.ofEpochMilli(seal.getSealedAtMillis()));

@@ -54,19 +54,19 @@ public record SyncStore(EngineVolumes engine, Path root) {
         return List.of(new SyncedCopy(root.resolve(volume, "a")), new SyncedCopy(root.resolve(volume, "b")));
     }
 
-    Optional<SyncedCopy> find(String volume, List<String> ids) throws IOException {
+    Optional<SyncedCopy> find(String volume, String id) throws IOException {
         for (SyncedCopy copy : copies(volume)) {
-            if (copy.isOneOf(ids)) {
+            if (copy.hasId(id)) {
                 return Optional.of(copy);
             }
         }
         return Optional.empty();
     }
 
-    /** The directory that may be overwritten while a copy with an ID in {@code keep} stays intact. */
-    SyncedCopy spare(String volume, List<String> keep) throws IOException {
+    /** The directory that may be overwritten while the copy with the ID {@code keep} stays intact. */
+    SyncedCopy spare(String volume, String keep) throws IOException {
         List<SyncedCopy> copies = copies(volume);
-        SyncedCopy spare = copies.getFirst().isOneOf(keep) ? copies.getLast() : copies.getFirst();
+        SyncedCopy spare = copies.getFirst().hasId(keep) ? copies.getLast() : copies.getFirst();
         Files.createDirectories(
                 spare.directory(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         return spare;

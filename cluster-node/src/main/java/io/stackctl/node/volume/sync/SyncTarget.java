@@ -28,6 +28,9 @@ import java.util.Optional;
 public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volumes, SyncReceive command) {
     /** Fails before the source does any work. */
     public void requirePossible() throws IOException, RuntimeFailure, InterruptedException {
+        if (command.getKeepCount() != volumes.size()) {
+            throw new IOException("the leader did not say which copy of each volume to keep; upgrade the managers");
+        }
         Rsync.requireInstalled();
         for (String name : volumes) {
             store.requireInstallable(name);
@@ -39,11 +42,12 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
         var received = new LinkedHashMap<SyncedCopy, SyncOffer>();
         for (String name : volumes) {
             SyncOffer offer = SyncOffer.parseFrom(tunnel.receive());
-            Optional<SyncedCopy> kept = store.find(name, command.getKeepList());
+            String keep = command.getKeep(volumes.indexOf(name));
+            Optional<SyncedCopy> kept = store.find(name, keep);
             if (kept.isPresent()) {
                 requireNotLost(name, offer, kept.get().seal().orElseThrow().getOffer());
             }
-            SyncedCopy spare = store.spare(name, command.getKeepList());
+            SyncedCopy spare = store.spare(name, keep);
             received.put(
                     spare, offer.getAbsent() ? clear(spare, offer) : receiveVolume(name, offer, spare, kept, tunnel));
             // This tells the source that all of its messages have arrived.

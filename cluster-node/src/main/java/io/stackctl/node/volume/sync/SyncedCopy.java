@@ -10,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** One of the two directories in which a node alternately receives a volume. It is usable only while it has a seal. */
@@ -35,8 +34,8 @@ record SyncedCopy(Path directory) {
         }
     }
 
-    boolean isOneOf(List<String> ids) throws IOException {
-        return seal().filter(seal -> ids.contains(seal.getCopy())).isPresent();
+    boolean hasId(String id) throws IOException {
+        return seal().filter(seal -> id.equals(seal.getCopy())).isPresent();
     }
 
     /** Whether the path is the directory that was sealed. An installation moves it away, and may leave other data in its place. */

@@ -181,6 +181,20 @@ class SyncTest {
         assertRows("two");
     }
 
+    /** A volume that is no longer mounted keeps an older standby than the others, and still moves with them. */
+    @Test
+    void eachVolumeKeepsItsOwnRecordedCopy() throws Exception {
+        sync("1", "");
+        write(source, "two");
+        sync("2", "1");
+        write(source, "three");
+
+        sync("3", List.of("2", "1"));
+
+        assertThat(stored("data", "2").resolve("rows")).hasContent("two");
+        assertThat(stored("logs", "1").resolve("rows")).hasContent("one");
+    }
+
     @Test
     void aLostSourceDoesNotEmptyTheStandby() throws Exception {
         used.remember("data");
@@ -234,7 +248,7 @@ class SyncTest {
         assertThatThrownBy(() -> sync("1", "")).hasMessageContaining("not enough disk space");
         editFirstOffer(offer -> offer.setTree("0"));
         assertThatThrownBy(() -> sync("1", "")).hasMessageContaining("differs");
-        assertThat(store.find("data", List.of("1"))).isEmpty();
+        assertThat(store.find("data", "1")).isEmpty();
     }
 
     @Test
@@ -287,7 +301,7 @@ class SyncTest {
 
         assertThat(restored.volumes()).isEmpty();
         restored.discard("data");
-        restored.spare("data", List.of()).unseal();
+        restored.spare("data", "").unseal();
 
         install(store.inLine(0), "1");
         assertRows("one");
@@ -300,13 +314,17 @@ class SyncTest {
                 : edit.apply(SyncOffer.parseFrom(message).toBuilder()).build().toByteString();
     }
 
-    /** Like the leader, ends one side when the other fails. */
     private void sync(String id, String keep) throws Exception {
+        sync(id, List.of(keep, keep));
+    }
+
+    /** Like the leader, ends one side when the other fails. */
+    private void sync(String id, List<String> keep) throws Exception {
         var forward = new ArrayBlockingQueue<ByteString>(4);
         var back = new ArrayBlockingQueue<ByteString>(4);
         var command = SyncReceive.newBuilder()
                 .setCopy(id)
-                .addKeep(keep)
+                .addAllKeep(keep)
                 .setSameSource(true)
                 .build();
         sentBytes.set(0);
@@ -348,7 +366,7 @@ class SyncTest {
     }
 
     private Path stored(String name, String id) throws IOException {
-        return store.find(name, List.of(id)).orElseThrow().data();
+        return store.find(name, id).orElseThrow().data();
     }
 
     private void assertRows(String rows) {
