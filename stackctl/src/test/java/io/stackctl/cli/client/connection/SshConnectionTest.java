@@ -13,11 +13,13 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -115,6 +117,14 @@ class SshConnectionTest {
                         "--",
                         "root@manager1",
                         "stackctl dial-stdio");
+    }
+
+    @Test
+    void theUsersKeepAliveSettingIsNotOverridden(@TempDir Path directory) throws Exception {
+        var ssh = Files.writeString(directory.resolve("ssh"), "#!/bin/sh\necho serveraliveinterval 60\n");
+        assertThat(ssh.toFile().setExecutable(true)).isTrue();
+        var host = new HostAddress.Ssh("manager1", Optional.empty());
+        assertThat(SshLogin.of(ssh.toString(), host, Map.of()).options()).containsExactly("-oConnectTimeout=10");
     }
 
     @ParameterizedTest
