@@ -25,6 +25,7 @@ import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Healthcheck;
+import io.stackctl.spec.Lease;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Naming;
@@ -114,6 +115,7 @@ public final class Samples {
         private boolean removing;
         private boolean stopped;
         private Optional<Integer> canary = Optional.empty();
+        private Optional<Lease> lease = Optional.empty();
         private long version = 1;
         private int maxPerNode;
         private List<PortSpec> ports = List.of();
@@ -155,6 +157,11 @@ public final class Samples {
 
         public ServiceBuilder canary(int slots) {
             canary = Optional.of(slots);
+            return this;
+        }
+
+        public ServiceBuilder lease(Duration time) {
+            lease = Optional.of(new Lease(time));
             return this;
         }
 
@@ -226,8 +233,8 @@ public final class Samples {
                     Privileges.NORMAL,
                     NodeAccess.NONE,
                     Optional.empty());
-            var rollout = new Rollout(
-                    1, Duration.ZERO, Duration.ofSeconds(5), 0, Rollout.OnFailure.PAUSE, Rollout.Order.START_FIRST);
+            var order = lease.isPresent() ? Rollout.Order.STOP_FIRST : Rollout.Order.START_FIRST;
+            var rollout = new Rollout(1, Duration.ZERO, Duration.ofSeconds(5), 0, Rollout.OnFailure.PAUSE, order);
             return new ServiceSpec(
                     "demo_" + name,
                     new TreeMap<>(),
@@ -241,7 +248,7 @@ public final class Samples {
                     List.of(),
                     ports,
                     EndpointMode.VIP,
-                    new Pace(Duration.ZERO, Duration.ofMinutes(10)),
+                    new Pace(Duration.ZERO, Duration.ofMinutes(10), lease),
                     Optional.empty(),
                     0);
         }

@@ -4,9 +4,11 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
+import io.stackctl.spec.Lease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -165,7 +167,8 @@ public record ClusterUpgrade(
         return hosts.stream().filter(host -> host.is(node)).findFirst();
     }
 
-    private static List<String> plan(List<Target> targets, List<Target> pending) {
+    private static List<String> plan(List<Target> targets, List<Target> pending)
+            throws ClusterException, InterruptedException {
         var plan = new ArrayList<>(List.of("Back up the cluster state, and then upgrade in this order:"));
         for (var target : pending) {
             plan.add("  " + target.host().name() + " ("
@@ -178,7 +181,23 @@ public record ClusterUpgrade(
         if (targets.stream().filter(Target::isManager).count() < MIN_FAULT_TOLERANT_MANAGERS) {
             plan.add("WARNING: with fewer than three managers, the cluster accepts no changes while one restarts.");
         }
+        try (var cluster = targets.getLast().host().shell().connect()) {
+            for (var service : cluster.tasks(Optional.empty(), List.of()).services()) {
+                leaseWarning(service).ifPresent(plan::add);
+            }
+        }
         return plan;
+    }
+
+    private static Optional<String> leaseWarning(ServiceState service) {
+        Optional<Lease> lease = service.spec().pace().lease();
+        if (lease.isEmpty() || service.service().stopped()) {
+            return Optional.empty();
+        }
+        Duration limit = lease.get().stopsAfter(service.spec().container().stopGrace());
+        return Optional.of("WARNING: service " + service.name()
+                + " has a lease, so it restarts if its node's daemon or the managers' quorum is unavailable for more than "
+                + limit.toSeconds() + "s.");
     }
 
     private void upgrade(Target target, Host manager, List<String> preexistingProblems)

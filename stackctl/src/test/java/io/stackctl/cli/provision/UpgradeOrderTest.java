@@ -3,10 +3,12 @@ package io.stackctl.cli.provision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.cli.Samples;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
 import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.wire.HostLabels;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,6 +98,19 @@ class UpgradeOrderTest {
         hosts.host("d").afterInstallation = () -> hosts.setState("c", Node.State.DOWN);
         assertThatThrownBy(this::upgrade).hasMessageContaining("node c is not ready");
         assertThat(hosts.changes).containsExactly("backup", "install d");
+    }
+
+    @Test
+    void thePlanNamesTheServicesThatASlowRestartWouldStop() throws Exception {
+        hosts.services.add(Samples.service("web").build());
+        hosts.services.add(Samples.service("db").lease(Duration.ofSeconds(20)).build());
+        hosts.services.add(
+                Samples.service("old").lease(Duration.ofSeconds(20)).stopped().build());
+        hosts.approval.dryRun = true;
+        upgrade();
+        assertThat(hosts.output.toString(StandardCharsets.UTF_8))
+                .containsPattern("WARNING: service demo_db has a lease.* 14s")
+                .doesNotContain("demo_web", "demo_old");
     }
 
     @Test
