@@ -29,7 +29,13 @@ record SwarmOrchestrator(SwarmBaseline swarm, Path file) implements Orchestrator
 
     @Override
     public void remove() throws IOException {
-        swarm.docker("stack", "rm", "demo");
+        try {
+            swarm.docker("stack", "rm", "demo");
+        } catch (IllegalStateException _) {
+            // Swarm mode occasionally refuses to remove the network until the service's tasks are gone.
+            swarm.awaitNothing();
+            swarm.docker("stack", "rm", "demo");
+        }
         swarm.awaitNothing();
         swarm.awaitNoNetwork("demo_default");
     }
