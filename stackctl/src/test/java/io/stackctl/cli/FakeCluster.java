@@ -137,7 +137,7 @@ public final class FakeCluster implements AutoCloseable {
 
     volatile boolean execHangs;
 
-    volatile List<Node> nodes = List.of(Samples.NODE_B, Samples.NODE_A);
+    public volatile List<Node> nodes = List.of(Samples.NODE_B, Samples.NODE_A);
 
     final FakeDisaster disaster = new FakeDisaster();
     final FakeDaemon daemon = new FakeDaemon(disaster);
@@ -366,7 +366,7 @@ public final class FakeCluster implements AutoCloseable {
         public void listTasks(ListTasksRequest request, StreamObserver<ListTasksReply> to) {
             var reply = ListTasksReply.newBuilder();
             inStack(request.getStack()).forEach(service -> reply.addServices(message(service)));
-            reply.addNodes(NodeCodec.toMessage(Samples.NODE_A)).addNodes(NodeCodec.toMessage(Samples.NODE_B));
+            nodes.forEach(node -> reply.addNodes(NodeCodec.toMessage(node)));
             respond(to, reply.build());
         }
 

@@ -48,7 +48,7 @@ final class DrainWait {
                             + " is down, so stackctl is not waiting for it; the cluster reschedules its tasks on other nodes: "
                             + remaining);
                 }
-                return ExitCode.SUCCESS;
+                return volumes.reportStranded(name) ? ExitCode.ERROR : ExitCode.SUCCESS;
             }
             // A switch copies its last changes after the tasks have stopped, so the node is still needed then.
             boolean tasksDone = remaining.isEmpty() || !pinnedTasks(node).isEmpty();

@@ -64,6 +64,19 @@ final class DrainedVolumes {
         return task.alive() && task.occupiesSlot() && task.phase() != Phase.RUNNING;
     }
 
+    /** For a node that is down. Returns whether it still has volumes that should have switched to their standbys. */
+    boolean reportStranded(String nodeName) throws ClusterException, InterruptedException {
+        List<VolumeState> stranded = onNode(List.of()).stream()
+                .filter(volume -> volume.standby().isPresent())
+                .toList();
+        for (var volume : stranded) {
+            context.printNotice(nodeName + " is down, and volume " + volume.name()
+                    + " has not switched to its standby; bring the node back, or give up the latest writes with `stackctl volume promote "
+                    + volume.name() + "`");
+        }
+        return !stranded.isEmpty();
+    }
+
     /** Moves the other volumes, and continues after a failure. Returns whether all of them have moved. */
     boolean moveOthers() throws ClusterException, InterruptedException {
         boolean complete = true;

@@ -7,6 +7,7 @@ import io.grpc.stub.StreamObserver;
 import io.stackctl.cli.CommandRun;
 import io.stackctl.cli.FakeCluster;
 import io.stackctl.cli.Samples;
+import io.stackctl.cluster.Node;
 import io.stackctl.wire.proto.ListVolumesReply;
 import io.stackctl.wire.proto.ListVolumesRequest;
 import io.stackctl.wire.proto.ListedStandby;
@@ -112,6 +113,18 @@ final class StandbyCommandsTest {
 
         standby.clear().setState("pending").setError("no other node");
         assertThat(run(DRAIN).code()).isZero();
+    }
+
+    @Test
+    void aDrainFailsIfTheNodeIsLostBeforeItsVolumeHasSwitched() {
+        cluster.nodes = List.of(Samples.node("node-a", Node.State.DOWN), Samples.NODE_B);
+        volume("plain", "web");
+        assertThat(run(DRAIN).code()).isZero();
+
+        standby("data");
+        var drained = run(DRAIN);
+        assertThat(drained.code()).isOne();
+        assertThat(drained.err()).contains("node-a is down", "stackctl volume promote data");
     }
 
     @Test
