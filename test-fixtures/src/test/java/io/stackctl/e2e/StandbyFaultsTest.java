@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -47,6 +48,7 @@ class StandbyFaultsTest {
     /** A step is the moment at which a method first asks the engine about a volume. */
     enum Step {
         TARGET_WAITING("SyncSource.directories", "s_data"),
+        OTHER_STACK_WAITING("SyncSource.directories", "t_data"),
         MIRRORED("SyncSource.offer", "s_data"),
         HALF_SENT("SyncSource.offer", "s_logs"),
         VERIFYING("CopyInstallation.verify", "s_data"),
@@ -191,6 +193,31 @@ class StandbyFaultsTest {
         swapRoles();
     }
 
+    @Test
+    void aForcedPromotionNamesTheVolumeThatItsCopyLacks() throws Exception {
+        String file = """
+                services:
+                  db: {<<: *app, volumes: [%s], deploy: {%s, placement: {constraints: [node.role == worker]}}}
+                volumes: {data: {x-standby: {interval: 1h, lease: false}}, added: {}}
+                """;
+        source.volumes.write("t_data", "copied");
+        source.volumes.write("t_added", "not copied");
+        leader.good(leader.deployment("t", file.formatted("data:/data", RemedyHost.QUICK)));
+        leader.await("volume inspect -f {{.Standby.State}} t_data", "ready");
+
+        String result;
+        try (var _ = new Gate(source, Step.OTHER_STACK_WAITING)) {
+            leader.good(leader.deployment("t", file.formatted("data:/data, added:/later", RemedyHost.QUICK)));
+            result = leader.refused("volume promote --force --detach t_data");
+        }
+
+        assertThat(result).contains("Promoted the standby of t_data on node", "did not include volume t_added");
+        leader.follow(result, "volume move");
+        assertThat(target.dataOf("t_db")).isEqualTo("copied");
+        assertThat(target.volumes.read("t_added")).isEqualTo("not copied");
+        leader.good("rm t");
+    }
+
     private static void interrupt(String command, Victim victim, Step step) {
         RemedyHost stopped;
         CompletableFuture<CliRun> run;
@@ -214,7 +241,7 @@ class StandbyFaultsTest {
 
     private static boolean isCurrentOn(RemedyHost host) {
         String hostname = String.valueOf(Path.of(host.path("")).getFileName());
-        return leader.good("volume ls --filter status=current --format {{.Node}}")
+        return leader.good("volume ls --filter status=current --filter name=s_ --format {{.Node}}")
                 .lines()
                 .allMatch(hostname::equals);
     }

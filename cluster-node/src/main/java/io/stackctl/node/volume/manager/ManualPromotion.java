@@ -3,16 +3,19 @@ package io.stackctl.node.volume.manager;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.standby.StandbyOperations;
 import io.stackctl.standby.StandbyStatus;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.PromoteVolumeRequest;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Serves {@code volume promote}. It begins the promotion and reports its result; {@link StandbyScheduler} carries it out. */
 record ManualPromotion(Publisher publisher, ControlLoop loop, ClientProgress client) {
@@ -37,15 +40,32 @@ record ManualPromotion(Publisher publisher, ControlLoop loop, ClientProgress cli
                             .filter(error -> !error.isEmpty())
                             .orElse("the promotion was canceled"));
         }
-        List<String> volumes = status.orElseThrow().group();
+        NodeId target = failover.get().to();
+        List<String> group = status.orElseThrow().group();
+        List<String> volumes = group.stream()
+                .filter(other -> after.volumes().get(other).orElseThrow().isOn(target))
+                .toList();
         client.reportCommitted("Promoted the standby of " + String.join(", ", volumes) + " on node "
-                + VolumeReasons.name(after, failover.get().to()) + ", with the data of "
+                + VolumeReasons.name(after, target) + ", with the data of "
                 + failover.get().dataAt().truncatedTo(ChronoUnit.SECONDS));
-        var affected = new AffectedServices(publisher, client, failover.get().to());
+        if (volumes.size() < group.size()) {
+            throw Refusals.refused(group.stream()
+                    .filter(other -> !volumes.contains(other))
+                    .map(other -> leftBehind(after, other, target))
+                    .collect(Collectors.joining("\n")));
+        }
+        var affected = new AffectedServices(publisher, client, target);
         affected.find(before, volumes, failover.get().from());
         if (!request.getDetach()) {
             affected.awaitRunning();
         }
+    }
+
+    private static String leftBehind(ClusterState state, String volume, NodeId target) {
+        return "the standby did not include volume " + volume
+                + ", so its services wait; once its node is up, run `stackctl volume move " + volume + " "
+                + VolumeRemedies.nodeArgument(state, target) + "`, or "
+                + VolumeRemedies.ofOnlyCopy(volume).forget();
     }
 
     private void awaitEnd(String name) throws StatusException, InterruptedException {
