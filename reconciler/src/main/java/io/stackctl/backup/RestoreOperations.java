@@ -6,6 +6,7 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.storage.SurvivingStandby;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeOperations.Outcome;
@@ -44,6 +45,11 @@ public final class RestoreOperations {
                                     .nodes())) {
                 return new Outcome.Refused(
                         "the location of volume " + requested.volume() + " is changing; run the command again");
+            }
+            var standby = SurvivingStandby.againstReplacing(
+                    state, volume, VolumeOperations.nodesWaitingFor(state, volume.name()));
+            if (standby.isPresent()) {
+                return new Outcome.Refused(standby.get());
             }
             var unknown = BackupSources.servicesWithoutSpec(state)
                     .map(Service::name)

@@ -14,6 +14,7 @@ import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Placements;
 import io.stackctl.schedule.Scheduler;
+import io.stackctl.standby.StandbyCapacity;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeScheduler;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ final class Placer implements Stage {
             return;
         }
         var loads = NodeLoads.of(draft.state(), draft.now());
+        StandbyCapacity.reserve(draft.state(), loads);
         draft.addresses().load(draft.state(), networksThatMayNeedGateways(draft, candidates));
         // Tasks that use volumes or belong to a co-located group go first, because they have the fewest eligible nodes.
         var byVolumes = candidates.stream()

@@ -12,6 +12,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.standby.Promotion;
 import io.stackctl.standby.StandbyGroups;
+import io.stackctl.storage.SurvivingStandby;
 import io.stackctl.volume.VolumeMount;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -65,6 +66,11 @@ final class StandbyRecords implements Stage {
         }
         if (!wanted || volume.hasTransferOrRestore()) {
             standby = standby.withAttempt(Optional.empty());
+        }
+        if (!SurvivingStandby.isSourceLost(draft.state(), volume)) {
+            standby = standby.withSourceLostAt(Optional.empty());
+        } else if (standby.sourceLostAt().isEmpty()) {
+            standby = standby.withSourceLostAt(Optional.of(draft.now()));
         }
         // Until a service runs on the volume again, the standby may be the only copy that is left.
         boolean kept = wanted || (standby.copy().isPresent() && !isInUse(draft, volume));

@@ -44,11 +44,7 @@ public final class PromotionRules {
             return Optional.of("its containers may still be running");
         }
         // A node that is down accepts no writes, so waiting for it does not make the loss larger.
-        Instant lostAt = group.source()
-                .flatMap(state.nodes()::get)
-                .filter(PromotionRules::isDown)
-                .map(Node::updatedAt)
-                .orElse(now);
+        Instant lostAt = group.standby().sourceLostAt().orElse(now);
         if (group.isStale(copy.get().dataAt(), lostAt)) {
             return Optional.of("its copy from " + StandbyText.time(copy.get().dataAt()) + " is older than max_age");
         }

@@ -17,8 +17,14 @@ import java.util.stream.Stream;
  *
  * @param name the first volume that has a policy
  * @param volumes those that have a location, sorted by name
+ * @param globalWriter a global service that writes one of the volumes; it is not a member, because it does not move
  */
-public record StandbyGroup(String name, StandbyPolicy policy, List<GroupMember> members, List<LocalVolume> volumes) {
+public record StandbyGroup(
+        String name,
+        StandbyPolicy policy,
+        List<GroupMember> members,
+        List<LocalVolume> volumes,
+        Optional<String> globalWriter) {
     public List<String> names() {
         return volumes.stream().map(LocalVolume::name).toList();
     }
@@ -97,6 +103,10 @@ public record StandbyGroup(String name, StandbyPolicy policy, List<GroupMember> 
         if (foreignWriter().isPresent()) {
             return Optional.of("service " + foreignWriter().get().spec().name()
                     + " of another stack would lose writes too, and has no x-standby");
+        }
+        if (policy.lease() && globalWriter.isPresent()) {
+            return Optional.of("global service " + globalWriter.get()
+                    + " writes its data and cannot have a lease; make that mount read-only");
         }
         return members.stream()
                 .filter(member -> policy.lease()

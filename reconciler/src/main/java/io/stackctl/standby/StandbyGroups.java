@@ -5,6 +5,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
+import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
@@ -30,6 +31,7 @@ public final class StandbyGroups {
     private final SortedMap<String, List<Integer>> membersByService = new TreeMap<>();
     private final SortedMap<String, List<String>> peers = new TreeMap<>();
     private final SortedMap<String, StandbyPolicy> policies = new TreeMap<>();
+    private final SortedMap<String, String> globalWriterByVolume = new TreeMap<>();
 
     StandbyGroups(ClusterState state) {
         this.state = state;
@@ -69,6 +71,11 @@ public final class StandbyGroups {
     }
 
     private void add(SpecKey key, ServiceSpec spec) {
+        if (spec.mode() instanceof Mode.Global) {
+            VolumeMount.of(spec).stream()
+                    .filter(mount -> !mount.readOnly())
+                    .forEach(mount -> globalWriterByVolume.put(mount.name(), spec.name()));
+        }
         if (spec.mode().onEachNode() || RunOnce.source(spec).isPresent()) {
             return;
         }
@@ -113,7 +120,10 @@ public final class StandbyGroups {
                     .flatMap(other -> state.volumes().get(other).stream())
                     .filter(volume -> !volume.nodes().isEmpty())
                     .toList();
-            groups.add(new StandbyGroup(name, policy, connected, located));
+            Optional<String> globalWriter = names.stream()
+                    .flatMap(other -> Stream.ofNullable(globalWriterByVolume.get(other)))
+                    .findFirst();
+            groups.add(new StandbyGroup(name, policy, connected, located, globalWriter));
         }
         return groups;
     }

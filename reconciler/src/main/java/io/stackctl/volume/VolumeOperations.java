@@ -11,6 +11,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.spec.DataDirectory;
+import io.stackctl.storage.SurvivingStandby;
 import io.stackctl.storage.VolumeRemedies;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -154,6 +155,13 @@ public final class VolumeOperations {
             if (volume.hasTransferOrRestore()) {
                 return refuseAsBusy(state, volume);
             }
+            // A rejoined host has an unrecorded copy, which is the original and so newer than the standby.
+            if (transfer.from().isEmpty() || volume.copies().get(transfer.to()) == Copy.RETIRED) {
+                var refusal = SurvivingStandby.againstReplacing(state, volume, nodesWaitingFor(state, volume.name()));
+                if (refusal.isPresent()) {
+                    return refused(refusal.get());
+                }
+            }
             var oneOff = tasks(state, volume.name(), transfer::involves)
                     .filter(task ->
                             task.shouldRun() && VolumeMount.isOneOff(state.spec(task.spec())) && !isLost(state, task))
@@ -263,11 +271,8 @@ public final class VolumeOperations {
         Optional<StandbyState.Copy> standby =
                 state.volumes().get(name).filter(known -> known.isOn(node)).flatMap(VolumeOperations::standbyCopy);
         if (standby.isPresent()) {
-            return refused("volume " + name
-                    + " has a standby, which an empty volume would overwrite; use it with `stackctl volume promote "
-                    + name + "`, or first delete it with `stackctl volume rm --node "
-                    + VolumeRemedies.nodeArgument(
-                            state, new NodeId(standby.get().node())) + " " + name + "`");
+            return refused("volume " + name + " has a standby, which an empty volume would overwrite; "
+                    + SurvivingStandby.remedy(state, name, standby.get()));
         }
         if (nodesWaitingFor(state, name).contains(node)) {
             return new Outcome.Accepted(List.of());

@@ -234,6 +234,98 @@ class StandbyFailoverTest {
         assertThat(running()).containsOnly(standby);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoreDoesNotReplaceTheNewestSurvivingCopy(boolean nodeIsUp) {
+        steps.deploy(MANUAL);
+        steps.accepted(new OperatorCommand.Backup("a"));
+        NodeId standby = status().node().orElseThrow();
+        if (nodeIsUp) {
+            steps.accepted(new OperatorCommand.LoseVolume(DATA));
+            steps.accepted(new OperatorCommand.Run("a", "db", "good"));
+        } else {
+            loseSource(200);
+        }
+        pass(120);
+
+        BackupCommands backups = steps.scenario.operator.backups;
+        var restore = new OperatorCommand.Restore(DATA, number(standby), false);
+        assertThat(backups.restore(restore)).isFalse();
+        assertThat(backups.messages).contains("volume promote a_data", "volume rm --node " + standby.value());
+        assertThat(VolumeOperations.beginImport(state(), DATA, home(), "import", steps.world.now))
+                .isInstanceOf(VolumeOperations.Outcome.Refused.class);
+
+        promote(false);
+        assertThat(running()).containsOnly(standby);
+    }
+
+    @Test
+    void anOldCopyDoesNotReplaceTheNewestSurvivingOne() {
+        steps.deploy(MANUAL);
+        NodeId old = home();
+        steps.accepted(
+                new OperatorCommand.MoveVolume(DATA, number(status().node().orElseThrow()), false));
+        steps.scenario.comesToRest();
+        loseSource(60);
+        pass(20);
+
+        assertThat(VolumeOperations.beginMove(state(), DATA, home(), old, "move", steps.world.now))
+                .asString()
+                .contains("volume promote a_data");
+        var removal = (VolumeOperations.Outcome.Accepted)
+                VolumeOperations.remove(state(), DATA, status().node().orElseThrow());
+        assertThat(VolumeOperations.beginMove(
+                        state().with(removal.changes()), DATA, home(), old, "move", steps.world.now))
+                .isInstanceOf(VolumeOperations.Outcome.Accepted.class);
+    }
+
+    @Test
+    void drainingALostNodeDoesNotMakeItsCopyTooOld() {
+        steps.deploy(AUTO + ";wait=120s;max_age=40s");
+        NodeId standby = status().node().orElseThrow();
+        loseSource(200);
+        pass(90);
+        steps.accepted(new OperatorCommand.Drain(number(home()), true));
+        pass(60);
+        assertThat(running()).containsExactly(standby);
+    }
+
+    @Test
+    void anEarlierOutageDoesNotMakeAStaleCopyRecent() {
+        steps.deploy(AUTO + ";max_age=40s");
+        copies().broken.addAll(steps.world.agents.keySet());
+        loseSource(12);
+        pass(80);
+        loseSource(90);
+        pass(60);
+        assertThat(running()).isEmpty();
+    }
+
+    /** Each node has room for only one of these tasks. */
+    @Test
+    void otherTasksLeaveRoomForAStandbyThatIsAboutToTakeOver() {
+        steps.deploy(AUTO + " reserves");
+        NodeId standby = status().node().orElseThrow();
+        loseSource(90);
+        pass(10);
+        steps.accepted(ReleaseSteps.deploy(ReleaseSteps.file("b", "web good:2 replicas=2 reserves"), 0));
+        pass(50);
+        assertThat(home()).isEqualTo(standby);
+        assertThat(VolumeOperations.tasks(state(), DATA, standby::equals))
+                .map(Task::phase)
+                .containsExactly(Phase.RUNNING);
+    }
+
+    @Test
+    void aGlobalWriterIsReportedBeforeItHoldsAFailoverBack() {
+        steps.deploy(
+                AUTO + " project with=web",
+                "web good:2 volume=logs project with=db",
+                "agent good:3 GLOBAL volume=logs");
+        assertThat(status().automatic()).isFalse();
+        assertThat(problems(ProblemKind.STANDBY)).contains("global service a_agent", "read-only");
+    }
+
     @Test
     void aFailoverDoesNotUndoARestore() {
         steps.deploy(AUTO);
@@ -282,7 +374,7 @@ class StandbyFailoverTest {
         NodeId home = home();
         NodeId standby = status().node().orElseThrow();
         copies().broken.add(standby);
-        steps.accepted(new OperatorCommand.Drain(Integer.parseInt(home.value().substring(1)), true));
+        steps.accepted(new OperatorCommand.Drain(number(home), true));
         pass(15);
         assertThat(running()).containsExactly(home);
 
@@ -296,7 +388,7 @@ class StandbyFailoverTest {
     void copiesAndSwitchoversThatBothFailBackOff() {
         steps.deploy(MANUAL);
         copies().broken.addAll(steps.world.agents.keySet());
-        steps.accepted(new OperatorCommand.Drain(Integer.parseInt(home().value().substring(1)), true));
+        steps.accepted(new OperatorCommand.Drain(number(home()), true));
         pass(200);
         long before = state().revision().value();
         pass(200);
@@ -333,7 +425,7 @@ class StandbyFailoverTest {
         for (int second = 32; second <= 37; second++) {
             steps = new ReleaseSteps(OperatorScenario.ofNodes(3));
             steps.deploy(AUTO);
-            int target = Integer.parseInt(status().node().orElseThrow().value().substring(1));
+            int target = number(status().node().orElseThrow());
             loseSource(fault.equals("source") ? second : 110);
             pass(second);
             if (!fault.equals("source")) {
@@ -442,6 +534,10 @@ class StandbyFailoverTest {
         return ((Planned.Accepted) StackRollback.plan(state(), "a", Optional.empty(), context))
                 .plan()
                 .warnings();
+    }
+
+    private static int number(NodeId node) {
+        return Integer.parseInt(node.value().substring(1));
     }
 
     private void loseSource(int seconds) {

@@ -3,15 +3,20 @@ package io.stackctl.cluster.standby;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What the cluster knows about a volume's standby. Nodes are given by their IDs. */
+/**
+ * What the cluster knows about a volume's standby. Nodes are given by their IDs.
+ *
+ * @param sourceLostAt when the volume's node was marked down or removed; empty while it is up
+ */
 public record StandbyState(
         Optional<Copy> copy,
         Optional<Attempt> attempt,
         Optional<Failure> failure,
         Optional<Promotion> promotion,
-        Optional<Failover> lastFailover) {
-    public static final StandbyState EMPTY =
-            new StandbyState(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        Optional<Failover> lastFailover,
+        Optional<Instant> sourceLostAt) {
+    public static final StandbyState EMPTY = new StandbyState(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     /**
      * The newest complete copy.
@@ -47,23 +52,27 @@ public record StandbyState(
     public record Failover(String from, String to, Instant dataAt, Instant at) {}
 
     public StandbyState withCopy(Optional<Copy> other) {
-        return new StandbyState(other, attempt, failure, promotion, lastFailover);
+        return new StandbyState(other, attempt, failure, promotion, lastFailover, sourceLostAt);
     }
 
     public StandbyState withAttempt(Optional<Attempt> other) {
-        return new StandbyState(copy, other, failure, promotion, lastFailover);
+        return new StandbyState(copy, other, failure, promotion, lastFailover, sourceLostAt);
     }
 
     public StandbyState withFailure(Optional<Failure> other) {
-        return new StandbyState(copy, attempt, other, promotion, lastFailover);
+        return new StandbyState(copy, attempt, other, promotion, lastFailover, sourceLostAt);
     }
 
     public StandbyState withPromotion(Optional<Promotion> other) {
-        return new StandbyState(copy, attempt, failure, other, lastFailover);
+        return new StandbyState(copy, attempt, failure, other, lastFailover, sourceLostAt);
     }
 
     public StandbyState withFailover(Failover other) {
-        return new StandbyState(copy, attempt, failure, promotion, Optional.of(other));
+        return new StandbyState(copy, attempt, failure, promotion, Optional.of(other), sourceLostAt);
+    }
+
+    public StandbyState withSourceLostAt(Optional<Instant> other) {
+        return new StandbyState(copy, attempt, failure, promotion, lastFailover, other);
     }
 
     public Optional<Failure> failureOf(Step step) {
@@ -84,6 +93,7 @@ public record StandbyState(
         Optional<Copy> kept = hasCopyOn(node)
                 ? Optional.empty()
                 : copy.map(old -> new Copy(old.id(), old.node(), old.dataAt(), true));
-        return new StandbyState(kept, Optional.empty(), Optional.empty(), Optional.empty(), lastFailover);
+        return new StandbyState(
+                kept, Optional.empty(), Optional.empty(), Optional.empty(), lastFailover, Optional.empty());
     }
 }

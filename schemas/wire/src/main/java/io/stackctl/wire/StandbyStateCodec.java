@@ -47,6 +47,7 @@ final class StandbyStateCodec {
                         .setTo(failover.to())
                         .setDataAt(Scalars.toMessage(failover.dataAt()))
                         .setAt(Scalars.toMessage(failover.at()))));
+        standby.sourceLostAt().map(Scalars::toMessage).ifPresent(message::setSourceLostAt);
         return message.build();
     }
 
@@ -56,7 +57,8 @@ final class StandbyStateCodec {
                 Decoding.when(message.hasAttempt(), message.getAttempt(), StandbyStateCodec::attempt),
                 Decoding.when(message.hasFailure(), message.getFailure(), StandbyStateCodec::failure),
                 Decoding.when(message.hasPromotion(), message.getPromotion(), StandbyStateCodec::promotion),
-                Decoding.when(message.hasLastFailover(), message.getLastFailover(), StandbyStateCodec::failover));
+                Decoding.when(message.hasLastFailover(), message.getLastFailover(), StandbyStateCodec::failover),
+                Decoding.when(message.hasSourceLostAt(), message.getSourceLostAt(), Scalars::fromMessage));
     }
 
     private static StandbyState.Copy copy(StoredStandbyCopyMessage message) throws DecodeException {

@@ -68,7 +68,7 @@ record Replacement(Host host, Node old, List<VolumeState> volumes) {
             return "stackctl volume move --use-existing --from " + id + " " + volume.name() + " "
                     + host.facts().hostname() + " (if the volume of that name on this host has the latest data)";
         }
-        if (volume.standby().filter(VolumeStandby::hasUsableCopy).isPresent()) {
+        if (volume.standby().flatMap(VolumeStandby::copy).isPresent()) {
             return "stackctl volume promote " + volume.name();
         }
         boolean hasOtherCopies =

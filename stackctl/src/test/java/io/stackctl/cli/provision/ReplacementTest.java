@@ -121,7 +121,19 @@ class ReplacementTest {
     @Test
     void eachVolumeOfTheOldNodeIsListedWithItsRemedy() throws Exception {
         addVolume("copied", "old-c");
-        hosts.volumes.getVolumesBuilder(0).getStandbyBuilder().setState("ready");
+        hosts.volumes
+                .getVolumesBuilder(0)
+                .getStandbyBuilder()
+                .setState("ready")
+                .setNodeId("a")
+                .setDataAtMillis(1);
+        addVolume("idle", "old-c");
+        hosts.volumes
+                .getVolumesBuilder(1)
+                .getStandbyBuilder()
+                .setState("unused")
+                .setNodeId("a")
+                .setDataAtMillis(1);
         addVolume("lost", "old-c");
         addVolume("shards", "a", "old-c");
         addVolume("kept", "old-c");
@@ -130,6 +142,7 @@ class ReplacementTest {
         assertThat(hosts.add("c", ""))
                 .contains(
                         "volume promote copied",
+                        "volume promote idle",
                         "backup restore lost",
                         "backup restore --from old-c shards",
                         "volume move --use-existing --from old-c kept c")

@@ -29,7 +29,7 @@ public record VolumeStandby(
         return state.equals("ready");
     }
 
-    public boolean hasUsableCopy() {
+    private boolean hasUsableCopy() {
         return isReady() || state.equals("stale");
     }
 
