@@ -42,7 +42,6 @@ final class Placer implements Stage {
             return;
         }
         var loads = NodeLoads.of(draft.state(), draft.now());
-        StandbyCapacity.reserve(draft.state(), loads);
         draft.addresses().load(draft.state(), networksThatMayNeedGateways(draft, candidates));
         // Tasks that use volumes or belong to a co-located group go first, because they have the fewest eligible nodes.
         var byVolumes = candidates.stream()
@@ -52,6 +51,8 @@ final class Placer implements Stage {
                 .sorted(Comparator.comparing(candidate -> draft.spec(candidate.task()), VolumeScheduler.ORDER))
                 .takeWhile(_ -> !draft.reachedChangeLimit())
                 .forEach(candidate -> placeWithVolumes(draft, loads, candidate));
+        // Only now, so that a standby that still waits cannot take the room of one that was promoted.
+        StandbyCapacity.reserve(draft.state(), loads);
         var others = byVolumes.getOrDefault(false, List.of());
         placeBatch(draft, loads, others);
         for (var candidate : others) {

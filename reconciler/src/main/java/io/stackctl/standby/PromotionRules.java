@@ -34,7 +34,7 @@ public final class PromotionRules {
         if (copy.isEmpty()) {
             return Optional.of("it has no complete copy of the current data");
         }
-        if (group.foreignWriter().isPresent()) {
+        if (group.foreignWriter().isPresent() || group.needsLeaseOnGlobalWriter()) {
             return group.whyNotAutomatic();
         }
         var promotion = new Promotion(group.volumes());

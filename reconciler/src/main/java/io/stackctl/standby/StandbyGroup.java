@@ -95,6 +95,10 @@ public record StandbyGroup(
                 .findFirst();
     }
 
+    boolean needsLeaseOnGlobalWriter() {
+        return policy.lease() && globalWriter.isPresent();
+    }
+
     /** Why the services' specs prevent the automatic failover that the policy asks for. */
     public Optional<String> whyNotAutomatic() {
         if (!policy.automatic()) {
@@ -104,8 +108,8 @@ public record StandbyGroup(
             return Optional.of("service " + foreignWriter().get().spec().name()
                     + " of another stack would lose writes too, and has no x-standby");
         }
-        if (policy.lease() && globalWriter.isPresent()) {
-            return Optional.of("global service " + globalWriter.get()
+        if (needsLeaseOnGlobalWriter()) {
+            return Optional.of("global service " + globalWriter.orElseThrow()
                     + " writes its data and cannot have a lease; make that mount read-only");
         }
         return members.stream()

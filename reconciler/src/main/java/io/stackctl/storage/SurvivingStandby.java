@@ -23,7 +23,7 @@ public final class SurvivingStandby {
         }
         return Optional.of(
                 "the standby of volume " + volume.name() + " has its newest remaining data, and would be overwritten; "
-                        + remedy(state, volume.name(), copy.get()));
+                        + remedy(state, volume, /* force= */ !isSourceLost(state, volume)));
     }
 
     /** Whether the volume's node is down or was removed. */
@@ -33,9 +33,29 @@ public final class SurvivingStandby {
                 .allMatch(node -> node.status().state() == Node.State.DOWN);
     }
 
-    public static String remedy(ClusterState state, String volume, StandbyState.Copy copy) {
-        return "use it with `stackctl volume promote " + volume
-                + "`, or first delete it with `stackctl volume rm --node "
-                + VolumeRemedies.nodeArgument(state, new NodeId(copy.node())) + " " + volume + "`";
+    /** Whether the node has a copy from before the standby. A node that joined later is the original host, under a new ID. */
+    public static boolean hasOlderCopy(ClusterState state, LocalVolume volume, NodeId node) {
+        Optional<StandbyState.Copy> copy = volume.standby().flatMap(StandbyState::copy);
+        return copy.isPresent()
+                && volume.copies().get(node) == LocalVolume.Copy.RETIRED
+                && state.nodes()
+                        .get(node)
+                        .orElseThrow()
+                        .createdAt()
+                        .isBefore(copy.get().dataAt());
+    }
+
+    /** Says how to use or give up the volume's standby. Its promotion may need {@code force} while the volume's node is up. */
+    public static String remedy(ClusterState state, LocalVolume volume, boolean force) {
+        var node = new NodeId(
+                volume.standby().flatMap(StandbyState::copy).orElseThrow().node());
+        String onNode = "--node " + VolumeRemedies.nodeArgument(state, node) + " " + volume.name();
+        String promote = "use it with `stackctl volume promote " + volume.name() + (force ? " --force" : "") + "`";
+        if (volume.copies().containsKey(node)) {
+            return promote
+                    + ". Deleting the standby instead deletes the old copy on its node first, so save that with `stackctl volume export "
+                    + onNode + " -o FILE`";
+        }
+        return promote + ", or first delete it with `stackctl volume rm " + onNode + "`";
     }
 }

@@ -155,8 +155,7 @@ public final class VolumeOperations {
             if (volume.hasTransferOrRestore()) {
                 return refuseAsBusy(state, volume);
             }
-            // A rejoined host has an unrecorded copy, which is the original and so newer than the standby.
-            if (transfer.from().isEmpty() || volume.copies().get(transfer.to()) == Copy.RETIRED) {
+            if (transfer.from().isEmpty() || SurvivingStandby.hasOlderCopy(state, volume, transfer.to())) {
                 var refusal = SurvivingStandby.againstReplacing(state, volume, nodesWaitingFor(state, volume.name()));
                 if (refusal.isPresent()) {
                     return refused(refusal.get());
@@ -268,11 +267,12 @@ public final class VolumeOperations {
      * itself must be told that the data is gone.
      */
     public static Outcome forget(ClusterState state, String name, NodeId node) {
-        Optional<StandbyState.Copy> standby =
-                state.volumes().get(name).filter(known -> known.isOn(node)).flatMap(VolumeOperations::standbyCopy);
-        if (standby.isPresent()) {
+        var withStandby = state.volumes()
+                .get(name)
+                .filter(known -> known.isOn(node) && standbyCopy(known).isPresent());
+        if (withStandby.isPresent()) {
             return refused("volume " + name + " has a standby, which an empty volume would overwrite; "
-                    + SurvivingStandby.remedy(state, name, standby.get()));
+                    + SurvivingStandby.remedy(state, withStandby.get(), /* force= */ false));
         }
         if (nodesWaitingFor(state, name).contains(node)) {
             return new Outcome.Accepted(List.of());

@@ -124,6 +124,22 @@ class BackupRemediesTest {
     }
 
     @Test
+    void theStandbyOfAVolumeThatDisappearedFromAStoppedStackIsNotOverwritten() throws IOException {
+        backUpOn(a);
+        b.join(a, "worker");
+        a.good(shop("", SCHEDULED + ", x-standby: {interval: 1h, lease: false}", "x-backup: false"));
+        a.await("volume inspect -f {{.Standby.State}} shop_data", "ready");
+        a.good("stop shop");
+        a.good("volume export -o " + a.path("data.tar") + " shop_data");
+        a.volumes.remove("shop_data");
+
+        assertThat(a.refused("volume import shop_data " + a.path("data.tar"))).contains("newest remaining data");
+        a.follow(a.refused("backup restore shop_data"), "volume promote");
+        a.good("start shop");
+        assertThat(b.dataOf("shop_db")).isEqualTo("unsaved");
+    }
+
+    @Test
     void aMissingVolumeAndTheDataFromBeforeAReleaseAreRestored() throws IOException {
         backUpOn(a);
         a.good("stop shop");

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.event.ClusterEvents;
+import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.Planned;
@@ -261,13 +263,7 @@ class StandbyFailoverTest {
 
     @Test
     void anOldCopyDoesNotReplaceTheNewestSurvivingOne() {
-        steps.deploy(MANUAL);
-        NodeId old = home();
-        steps.accepted(
-                new OperatorCommand.MoveVolume(DATA, number(status().node().orElseThrow()), false));
-        steps.scenario.comesToRest();
-        loseSource(60);
-        pass(20);
+        NodeId old = moveAndLoseSource();
 
         assertThat(VolumeOperations.beginMove(state(), DATA, home(), old, "move", steps.world.now))
                 .asString()
@@ -277,6 +273,40 @@ class StandbyFailoverTest {
         assertThat(VolumeOperations.beginMove(
                         state().with(removal.changes()), DATA, home(), old, "move", steps.world.now))
                 .isInstanceOf(VolumeOperations.Outcome.Accepted.class);
+    }
+
+    @Test
+    void theRemedyDoesNotDeleteAnOldCopyBesideTheStandby() {
+        steps = new ReleaseSteps(OperatorScenario.ofNodes(2));
+        NodeId old = moveAndLoseSource();
+        assertThat(VolumeOperations.beginMove(state(), DATA, home(), old, "move", steps.world.now))
+                .asString()
+                .contains("volume promote a_data", "volume export --node " + old.value())
+                .doesNotContain("volume rm");
+    }
+
+    /** An interrupted {@code move --use-existing} leaves the rejoined host's data recorded as an old copy. */
+    @Test
+    void theOriginalOnARejoinedHostMayReplaceTheStandby() {
+        moveAndLoseSource();
+        Node rejoined = NodeBuilder.node("rejoined", OperatorScenario.NODE_MEMORY, steps.world.now);
+        ClusterState after = state().with(List.of(
+                new Change.PutNode(rejoined),
+                new Change.PutVolume(volume().with(rejoined.id(), LocalVolume.Copy.RETIRED))));
+        assertThat(VolumeOperations.beginMove(after, DATA, home(), rejoined.id(), "move", steps.world.now))
+                .isInstanceOf(VolumeOperations.Outcome.Accepted.class);
+    }
+
+    /** Returns the node with the old copy. */
+    private NodeId moveAndLoseSource() {
+        steps.deploy(MANUAL);
+        NodeId old = home();
+        steps.accepted(
+                new OperatorCommand.MoveVolume(DATA, number(status().node().orElseThrow()), false));
+        steps.scenario.comesToRest();
+        loseSource(60);
+        pass(20);
+        return old;
     }
 
     @Test
@@ -317,13 +347,31 @@ class StandbyFailoverTest {
     }
 
     @Test
+    void aWaitingStandbyDoesNotTakeTheRoomOfAPromotedOne() {
+        steps.deploy(AUTO + " reserves");
+        steps.accepted(ReleaseSteps.deploy(ReleaseSteps.file("b", MANUAL + " reserves"), 0));
+        pass(90);
+        NodeId standby = status().node().orElseThrow();
+        assertThat(StandbyWork.retainedOn(state(), standby)).containsExactly(DATA, "b_data");
+        loseSource(90);
+        steps.accepted(new OperatorCommand.VolumeNodeDown("b_data", false, 90));
+        pass(60);
+        assertThat(running()).containsExactly(standby);
+    }
+
+    @Test
     void aGlobalWriterIsReportedBeforeItHoldsAFailoverBack() {
         steps.deploy(
                 AUTO + " project with=web",
                 "web good:2 volume=logs project with=db",
-                "agent good:3 GLOBAL volume=logs");
+                "agent good:3 GLOBAL volume=logs node=n2");
         assertThat(status().automatic()).isFalse();
         assertThat(problems(ProblemKind.STANDBY)).contains("global service a_agent", "read-only");
+
+        NodeId home = home();
+        loseSource(70);
+        pass(60);
+        assertThat(home()).isEqualTo(home);
     }
 
     @Test

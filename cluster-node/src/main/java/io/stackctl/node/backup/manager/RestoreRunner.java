@@ -13,6 +13,7 @@ import io.stackctl.backup.RestoreRefusal;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.volume.manager.AbortCheck;
+import io.stackctl.node.volume.manager.MissingSourceCheck;
 import io.stackctl.node.volume.manager.NodeCall;
 import io.stackctl.node.volume.manager.NodeCopies;
 import io.stackctl.node.volume.manager.Refusals;
@@ -64,13 +65,15 @@ record RestoreRunner(
     }
 
     /** Fails if the restore could not begin now. */
-    void check(ClusterState stateAtPlanning, List<BackupSnapshot> snapshots) throws StatusException {
+    void check(ClusterState stateAtPlanning, List<BackupSnapshot> snapshots)
+            throws StatusException, InterruptedException {
         if (RestoreOperations.begin(operation.state(), stateAtPlanning, restores)
                 instanceof Outcome.Refused(var reason)) {
             throw Refusals.refused(reason);
         }
         var sources = new BackupSources(operation.state());
         for (var planned : restores) {
+            MissingSourceCheck.run(operation.state(), nodes, planned.volume(), operation);
             var _ = hostPath(sources, planned, snapshot(planned, snapshots));
         }
     }

@@ -311,6 +311,7 @@ record VolumeTransfer(
                         .filter(_ -> state.nodes().size() == 1))
                 .orElseThrow(
                         () -> Refusals.refused("volume " + name + " does not exist yet; select its node with --node"));
+        MissingSourceCheck.run(state, nodes, name, client);
         var target = NodeCopies.query(state, nodes, to, List.of(name), false, client);
         if (!start.getReplace()) {
             target.requireNoData("use --replace to overwrite its data");

@@ -70,9 +70,10 @@ final class DrainedVolumes {
                 .filter(volume -> volume.standby().isPresent())
                 .toList();
         for (var volume : stranded) {
+            boolean hasCopy = volume.standby().flatMap(VolumeStandby::copy).isPresent();
+            String promote = ", or give up the latest writes with `stackctl volume promote " + volume.name() + "`";
             context.printNotice(nodeName + " is down, and volume " + volume.name()
-                    + " has not switched to its standby; bring the node back, or give up the latest writes with `stackctl volume promote "
-                    + volume.name() + "`");
+                    + " has not switched to its standby; bring the node back" + (hasCopy ? promote : ""));
         }
         return !stranded.isEmpty();
     }

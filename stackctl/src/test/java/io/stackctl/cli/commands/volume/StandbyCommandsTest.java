@@ -122,9 +122,12 @@ final class StandbyCommandsTest {
         assertThat(run(DRAIN).code()).isZero();
 
         standby("data");
+        standby("new").clear().setState("pending");
         var drained = run(DRAIN);
         assertThat(drained.code()).isOne();
-        assertThat(drained.err()).contains("node-a is down", "stackctl volume promote data");
+        assertThat(drained.err())
+                .contains("node-a is down", "stackctl volume promote data", "volume new has not")
+                .doesNotContain("promote new");
     }
 
     @Test
