@@ -97,6 +97,10 @@ power_off() {
   ip link delete "$1-eth0"
   ip link delete "$1-eth1"
   kill -KILL "$(init_of "$1")"
+  # With cgroup v1, the processes of a paused container receive SIGKILL only when they are thawed.
+  find "/sys/fs/cgroup/freezer/${work##*/}"-*"$1" -name freezer.state 2>/dev/null | while read -r state; do
+    echo THAWED > "$state" || true
+  done
   ip netns delete "$1"
   rm "$work/$1.pid"
 }
