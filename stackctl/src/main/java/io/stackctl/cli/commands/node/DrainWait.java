@@ -43,12 +43,15 @@ final class DrainWait {
             var response = client.tasksOn(List.of(node.value()));
             var remaining = remainingTasks(response, node);
             if (isDown(response, node)) {
+                if (volumes.reportStranded(name)) {
+                    return ExitCode.ERROR;
+                }
                 if (!remaining.isEmpty()) {
                     context.printNotice(name
                             + " is down, so stackctl is not waiting for it; the cluster reschedules its tasks on other nodes: "
                             + remaining);
                 }
-                return volumes.reportStranded(name) ? ExitCode.ERROR : ExitCode.SUCCESS;
+                return ExitCode.SUCCESS;
             }
             // A switch copies its last changes after the tasks have stopped, so the node is still needed then.
             boolean tasksDone = remaining.isEmpty() || !pinnedTasks(node).isEmpty();

@@ -19,6 +19,7 @@ import io.stackctl.wire.proto.VolumeCopyRequest;
 import io.stackctl.wire.proto.VolumeProgress;
 import io.stackctl.wire.proto.VolumesGrpc;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,9 @@ final class StandbyCommandsTest {
     @Test
     void aDrainFailsIfTheNodeIsLostBeforeItsVolumeHasSwitched() {
         cluster.nodes = List.of(Samples.node("node-a", Node.State.DOWN), Samples.NODE_B);
+        cluster.services.add(Samples.service("db")
+                .task(Samples.serving(1).on(Optional.of(Samples.NODE_A.id())))
+                .build());
         volume("plain", "web");
         assertThat(run(DRAIN).code()).isZero();
 
@@ -127,7 +131,7 @@ final class StandbyCommandsTest {
         assertThat(drained.code()).isOne();
         assertThat(drained.err())
                 .contains("node-a is down", "stackctl volume promote data", "volume new has not")
-                .doesNotContain("promote new");
+                .doesNotContain("promote new", "reschedules");
     }
 
     @Test
