@@ -140,6 +140,25 @@ class BackupRemediesTest {
     }
 
     @Test
+    void anOldCopyDoesNotReplaceTheStandbyOfAStoppedStack() throws IOException {
+        a.volumes.write("shop_data", "old");
+        a.good(shop("", "", ""));
+        b.join(a, "worker");
+        a.good("volume move shop_data b");
+        b.volumes.write("shop_data", "new");
+        a.good(shop("", "x-standby: {interval: 1h, lease: false}", ""));
+        a.await("volume inspect -f {{.Standby.State}} shop_data", "ready");
+        a.good("stop shop");
+        b.volumes.remove("shop_data");
+
+        String refusal = a.refused("volume move --use-existing shop_data a");
+        a.follow(refusal, "volume export", "FILE -> " + a.path("old.tar"));
+        a.follow(refusal, "volume promote");
+        a.good("start shop");
+        assertThat(a.dataOf("shop_db")).isEqualTo("new");
+    }
+
+    @Test
     void aMissingVolumeAndTheDataFromBeforeAReleaseAreRestored() throws IOException {
         backUpOn(a);
         a.good("stop shop");

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.standby.StandbyTargets;
+import io.stackctl.storage.SurvivingStandby;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
@@ -146,12 +147,17 @@ record VolumeTransfer(
 
     private void useExisting(MoveVolumeRequest request, Optional<NodeId> from, NodeId to, List<String> volumes)
             throws StatusException, InterruptedException {
-        var target = NodeCopies.query(publisher.state(), nodes, to, volumes, false, client);
+        var state = publisher.state();
+        var target = NodeCopies.query(state, nodes, to, volumes, false, client);
         for (var name : volumes) {
             var _ = target.require(name);
             if (target.isIncomplete(name)) {
                 throw Refusals.refused("the copy of volume " + name + " on node " + target.hostname()
                         + " is incomplete after an interrupted transfer and cannot be used");
+            }
+            Optional<LocalVolume> volume = state.volumes().get(name);
+            if (volume.isPresent() && SurvivingStandby.hasOlderCopy(state, volume.get(), to)) {
+                MissingSourceCheck.run(state, nodes, name, client);
             }
         }
         try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
