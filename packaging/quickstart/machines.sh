@@ -220,13 +220,20 @@ start_machines() {
   for name in $(machine_names); do await_engine_on "$name"; done
 }
 
+# thaw_containers NAME: with cgroup v1, the processes of a paused container receive SIGKILL only when they are thawed.
+thaw_containers() {
+  for freezer in "/sys/fs/cgroup/freezer/stackctl-quickstart/$1"/*/freezer.state; do
+    [ ! -e "$freezer" ] || echo THAWED > "$freezer"
+  done
+}
+
 # remove_machines: ends their first processes, and the kernel everything that runs on them; then what is left of them here.
 remove_machines() {
   say "removing the nodes $(machine_names | tr '\n' ' ')and all their data"
   for name in $(machine_names); do
-    first=$(machine_pid "$name") || continue
-    kill -9 "$first"
-    wait_for_end "$first" 30 || fail "node $name (process $first) did not exit within 30 s"
+    first=$(machine_pid "$name") && kill -9 "$first"
+    thaw_containers "$name"
+    [ -z "$first" ] || wait_for_end "$first" 30 || fail "node $name (process $first) did not exit within 30 s"
   done
   ! ip link show "$cable" >/dev/null 2>&1 || ip link delete "$cable"
   unmount_exactly "$machines/switch"
