@@ -295,6 +295,14 @@ class SyncTest {
     }
 
     @Test
+    void aSyncIsRefusedUnlessEachVolumeNamesTheCopyToKeep() {
+        var command = SyncReceive.newBuilder().setCopy("2").addKeep("1").build();
+
+        assertThatThrownBy(new SyncTarget(store, cache, GROUP, command)::requirePossible)
+                .hasMessageContaining("which copy of each volume to keep");
+    }
+
+    @Test
     void aRestoredClusterCannotReachTheCopiesOfItsPredecessor() throws Exception {
         sync("1", "");
         SyncStore restored = store.inLine(1_800_000_000_000L);
