@@ -401,6 +401,15 @@ class BackupCommandsTest {
     }
 
     @Test
+    void aRestoreStatesItsRiskWithoutATerminal() {
+        assertThat(run(0, RESTORE + " -d").err()).contains("old servers are off");
+        assertThat(run(0, RESTORE + " -d --read-only").err())
+                .contains("real secrets")
+                .doesNotContain("are off");
+        assertThat(run(0, "backup restore --cancel demo").err()).contains("without the data of the backup");
+    }
+
+    @Test
     void aServiceWhoseVolumeHasNoBackupFailsTheClusterRestore() {
         backups.overview.addRestoresBuilder().setVolume("demo_data").setNoBackup(true);
         cluster.services.add(Samples.service("db")

@@ -75,6 +75,7 @@ class AccessRemediesTest {
 
         manager.good(createContext());
         String rotated = client.good("swarm ca --rotate");
+        assertThat(rotated).contains("STACKCTL_CA_DIGEST");
         replaceCertificate("was rotated");
         manager.refused("--context prod node ls");
         manager.follow(rotated, "context update", "NAME -> prod", "ssh://root@MANAGER -> " + manager.daemon.host());

@@ -10,6 +10,16 @@ public final class Confirmation {
 
     private Confirmation() {}
 
+    /** Prompts on a terminal, unless the user has already {@code confirmed}. Otherwise only prints the text. */
+    public static void requireOnTerminal(CommandContext context, boolean confirmed, String text)
+            throws CommandException {
+        if (confirmed || !context.terminal().inIsTerminal()) {
+            context.printNotice(text);
+            return;
+        }
+        require(context, text);
+    }
+
     /** Prints the text, reads a line from stdin, and fails unless that is yes. */
     public static void require(CommandContext context, String text) throws CommandException {
         context.printNotice(text);

@@ -160,6 +160,10 @@ record VolumeTransfer(
                 MissingSourceCheck.run(state, nodes, name, client);
             }
         }
+        if (from.isPresent() && isOtherHost(state, from.get(), to)) {
+            client.warn("the services will no longer see the data on node " + VolumeReasons.name(state, from.get())
+                    + ", which stays there as an old copy");
+        }
         try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
             lease.begin(from, target.found().keySet());
             for (var name : volumes) {
@@ -169,6 +173,11 @@ record VolumeTransfer(
                     "Switched " + String.join(", ", volumes) + " to the existing copy on node " + target.hostname(),
                     request.getDetach());
         }
+    }
+
+    /** A host that has rejoined is a new node with the same name, and its former node may have been removed. */
+    private static boolean isOtherHost(ClusterState state, NodeId from, NodeId to) {
+        return state.nodes().contains(from) && !VolumeReasons.name(state, from).equals(VolumeReasons.name(state, to));
     }
 
     private void copy(MoveVolumeRequest request, NodeId from, NodeId to, List<String> volumes)

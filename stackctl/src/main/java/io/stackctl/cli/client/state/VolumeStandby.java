@@ -29,6 +29,10 @@ public record VolumeStandby(
         return state.equals("ready");
     }
 
+    public boolean isOutdated() {
+        return state.equals("outdated");
+    }
+
     private boolean hasUsableCopy() {
         return isReady() || state.equals("stale");
     }

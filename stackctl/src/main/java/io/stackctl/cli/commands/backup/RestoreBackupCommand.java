@@ -93,12 +93,11 @@ public final class RestoreBackupCommand implements Callable<Integer> {
             throw CommandException.error("--cancel cannot be used with the options of a restore");
         }
         try (var client = context.connect()) {
-            if (needsConfirmation()) {
-                Confirmation.require(
-                        context,
-                        "This cancels the unfinished restores of " + target
-                                + ". Its tasks may then start without the data of the backup.");
-            }
+            Confirmation.requireOnTerminal(
+                    context,
+                    yes,
+                    "This cancels the unfinished restores of " + target
+                            + ". Its tasks may then start without the data of the backup.");
             client.backups().cancelRestore(target);
         }
         context.printLine(target);

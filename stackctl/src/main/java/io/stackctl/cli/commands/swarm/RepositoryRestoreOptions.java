@@ -51,7 +51,7 @@ final class RepositoryRestoreOptions {
     @Option(
             names = "--read-only",
             description = "Never write to the repositories, as for a test restore while the original cluster runs")
-    private boolean readOnly;
+    boolean readOnly;
 
     @Option(
             names = {"-d", "--detach"},

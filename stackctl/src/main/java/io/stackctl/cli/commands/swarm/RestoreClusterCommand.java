@@ -91,6 +91,12 @@ public final class RestoreClusterCommand implements Callable<Integer> {
                     "specify --advertise-addr to restore on this node, or --install HOST to restore on new servers");
         }
         repository.check(!file.isEmpty());
+        if (file.isEmpty()) {
+            context.printNotice(
+                    repository.readOnly
+                            ? "The services of this drill will run with your real secrets."
+                            : "Make sure that the old servers are off, or every service will run twice. For a drill, use --read-only.");
+        }
         if (!hosts.logins.isEmpty()) {
             return onNewHosts().number();
         }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl volume forget shop_data",
             "",
-            "For a node that is gone for good. Deletes nothing. On a terminal, asks first."
+            "Use this when a node is permanently lost. Deletes nothing. On a terminal, asks first."
         })
 public final class ForgetVolumeCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -53,12 +53,11 @@ public final class ForgetVolumeCommand implements Callable<Integer> {
             if (copies.size() > 1) {
                 throw CommandException.error(VolumeCopies.ambiguousMessage(name, copies));
             }
-            if (!yes && context.terminal().inIsTerminal()) {
-                Confirmation.require(
-                        context,
-                        "This gives up " + VolumeRows.describe(name, copies.getFirst())
-                                + ". Its tasks will start on another node, without this data.");
-            }
+            Confirmation.requireOnTerminal(
+                    context,
+                    yes,
+                    "This gives up " + VolumeRows.describe(name, copies.getFirst())
+                            + ". Its tasks will start on another node, without this data.");
             client.volumes().forget(name, copies.getFirst().nodeId());
             context.printLine(name);
         }

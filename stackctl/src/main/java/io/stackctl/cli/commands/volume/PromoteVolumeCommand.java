@@ -60,12 +60,7 @@ public final class PromoteVolumeCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var volume = VolumeCopies.findVolume(client.volumes().list(List.of(name), false), name)
                     .orElseThrow(() -> CommandException.error(VolumeCopies.notFoundMessage(name)));
-            var consequence = describeLoss(volume);
-            if (!yes && context.terminal().inIsTerminal()) {
-                Confirmation.require(context, consequence);
-            } else {
-                context.printNotice(consequence);
-            }
+            Confirmation.requireOnTerminal(context, yes, describeLoss(volume));
             try (var progress = new TransferProgress(context, quiet, 0)) {
                 try {
                     client.volumes().promote(name, force, detach, progress);
@@ -90,7 +85,12 @@ public final class PromoteVolumeCommand implements Callable<Integer> {
                     + (standby.error().isEmpty() ? "" : ": " + standby.error()));
         }
         var copy = standby.copy().get();
-        return "The standby of " + String.join(", ", standby.group()) + " on " + copy.hostname() + " has the data from "
-                + StandbyRows.dataTime(copy) + ". A promotion loses all later writes.";
+        String loss = " on " + copy.hostname() + " has the data from " + StandbyRows.dataTime(copy)
+                + ". A promotion loses all later writes.";
+        if (standby.isOutdated()) {
+            return "The standby of " + name + loss
+                    + " The copy also lacks the volumes that were added and the data that was imported or restored since then.";
+        }
+        return "The standby of " + String.join(", ", standby.group()) + loss;
     }
 }

@@ -84,6 +84,14 @@ final class StandbyCommandsTest {
     }
 
     @Test
+    void aPromotionDoesNotClaimThatAnOutdatedCopyHasTheWholeGroup() {
+        standby("data").addGroup("logs").setState("outdated");
+
+        assertThat(run("volume promote --force data").err())
+                .contains("The standby of data on node-b", "lacks the volumes that were added");
+    }
+
+    @Test
     void aPromotionNeedsACopy() {
         volume("plain", "web");
         standby("data").clear().setState("pending").setError("rsync is missing");
