@@ -86,6 +86,26 @@ class VolumeRemediesTest {
     }
 
     @Test
+    void aMovedVolumeIsNotReportedAsLeftBehind() throws IOException {
+        deployOn("b", b, 1);
+        a.good("volume move " + data + " a");
+
+        assertThat(a.dataOf(db)).isEqualTo("b");
+        assertThat(a.good("ps --format {{.Node}}:{{.Warnings}} " + stack).lines())
+                .containsExactly("a:", "b:");
+    }
+
+    @Test
+    void givingUpDataIsStatedWithoutATerminal() throws IOException {
+        deployOn("b", b, 1);
+        a.good("volume move " + data + " a");
+
+        assertThat(a.good("volume move --use-existing " + data + " b")).contains("no longer see the data on node a");
+        loseVolume();
+        assertThat(a.good("volume forget " + data)).contains("without this data");
+    }
+
+    @Test
     void aMissingVolumeIsImportedReplacedOrForgotten() throws IOException {
         deployOn("b", b, 1);
         a.good("volume export --live -o " + a.path("saved.tar") + " " + data);

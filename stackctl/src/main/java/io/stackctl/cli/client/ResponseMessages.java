@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Converts a manager's protobuf messages to records. */
@@ -153,7 +154,8 @@ public final class ResponseMessages {
                 services(reply.getServicesList()),
                 specs,
                 nodes(reply.getNodesList()),
-                List.copyOf(reply.getNotFoundList()));
+                List.copyOf(reply.getNotFoundList()),
+                Set.copyOf(reply.getPinnedVolumesList()));
     }
 
     static Responses.Contents contents(ListContentsReply reply) {

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /** The responses that need decoding into domain values. Commands read all others as protobuf messages. */
@@ -65,9 +66,23 @@ public final class Responses {
     /** A list of services. {@code notFound} lists the names and IDs that match no service. */
     public record Services(List<ServiceState> services, List<Node> nodes, List<String> notFound) {}
 
-    /** A list of tasks. {@code specs} holds every spec that a listed task runs, including older specs. */
+    /**
+     * A list of tasks.
+     *
+     * @param specs every spec that a listed task runs, including older specs
+     * @param pinnedVolumes the volumes that tasks never leave behind; older managers report none
+     */
     public record Tasks(
-            List<ServiceState> services, Map<SpecKey, ServiceSpec> specs, List<Node> nodes, List<String> notFound) {}
+            List<ServiceState> services,
+            Map<SpecKey, ServiceSpec> specs,
+            List<Node> nodes,
+            List<String> notFound,
+            Set<String> pinnedVolumes) {
+        public Tasks(
+                List<ServiceState> services, Map<SpecKey, ServiceSpec> specs, List<Node> nodes, List<String> notFound) {
+            this(services, specs, nodes, notFound, Set.of());
+        }
+    }
 
     /**
      * A list of nodes. {@code leader} is empty if there is no leader; {@code unreachable} lists the managers that do not

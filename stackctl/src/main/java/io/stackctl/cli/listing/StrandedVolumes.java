@@ -8,6 +8,7 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -19,10 +20,18 @@ final class StrandedVolumes {
 
     /** {@code serviceTasks} holds the tasks of the service; {@code hostname} is empty for a removed node. */
     static Optional<String> warning(
-            Task task, ServiceSpec spec, List<Task> serviceTasks, Function<NodeId, Optional<String>> hostname) {
+            Task task,
+            ServiceSpec spec,
+            List<Task> serviceTasks,
+            Set<String> pinnedVolumes,
+            Function<NodeId, Optional<String>> hostname) {
         var volumes = spec.container().mounts().stream()
-                .filter(mount -> mount instanceof MountSpec.Volume volume && volume.onNodeDisk())
+                .filter(mount ->
+                        mount instanceof MountSpec.Volume volume && volume.onNodeDisk() && !volume.disposable())
                 .map(mount -> ((MountSpec.Volume) mount).name().orElseThrow())
+                // A task with a pinned volume changes nodes only after a move, a restore, a failover or `volume
+                // forget`.
+                .filter(name -> !pinnedVolumes.contains(name))
                 .distinct()
                 .collect(Collectors.joining(", "));
         if (volumes.isEmpty() || task.node().isEmpty() || !(task.slot() instanceof Slot.Replica)) {

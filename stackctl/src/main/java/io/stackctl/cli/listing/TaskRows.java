@@ -220,6 +220,7 @@ public final class TaskRows {
                         entry.task(),
                         spec(entry),
                         entry.service().tasks(),
+                        response.pinnedVolumes(),
                         id -> nodes.containsKey(id) ? Optional.of(hostname(id)) : Optional.empty())
                 .map(TaskWarning::other)
                 .ifPresent(warnings::add);

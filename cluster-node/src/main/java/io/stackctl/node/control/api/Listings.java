@@ -16,7 +16,10 @@ import io.stackctl.node.control.loop.RootRotation;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.schedule.Capacity;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.view.StackPhase;
+import io.stackctl.volume.VolumeNames;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.Pairs;
@@ -114,6 +117,9 @@ public final class Listings {
                 continue;
             }
             reply.addServices(service(service, nodes));
+            state.specs()
+                    .get(service.spec())
+                    .ifPresent(spec -> reply.addAllPinnedVolumes(pinnedVolumes(fullState, spec)));
             olderSpecs(service)
                     .forEach(key -> reply.addSpecs(VersionedSpecMessage.newBuilder()
                             .setServiceId(key.service().value())
@@ -121,6 +127,26 @@ public final class Listings {
                             .setSpec(SpecCodec.toMessage(state.spec(key)))));
         }
         return reply.addAllNodes(nodes()).build();
+    }
+
+    private static List<String> pinnedVolumes(ClusterState state, ServiceSpec spec) {
+        var names = new ArrayList<String>();
+        for (MountSpec mount : spec.container().mounts()) {
+            if (mount instanceof MountSpec.Volume volume
+                    && VolumeNames.of(spec, volume).stream().anyMatch(name -> isPinned(state, name))) {
+                volume.name().ifPresent(names::add);
+            }
+        }
+        return names;
+    }
+
+    private static boolean isPinned(ClusterState state, String name) {
+        return state.volumes()
+                .get(name)
+                .filter(volume -> !volume.nodes().isEmpty())
+                .filter(volume ->
+                        state.settings().waitsForVolumes() || volume.standby().isPresent())
+                .isPresent();
     }
 
     private static ListNodesReply.Builder nodesReply() {
