@@ -45,7 +45,8 @@ record NodeProblems(ClusterState state, Node node, Problems found) {
                 .filter(other -> other.description().hostname().equals(name()))
                 .count();
         String target = namesakes == 1 ? name() : id();
-        String introduction = "start the host or its daemon, or remove the node:";
+        String introduction = "start the host or its daemon, replace it with `stackctl node add --replace " + target
+                + " HOST`, or remove the node:";
         return node.role() == Node.Role.MANAGER
                 ? Remedy.run(introduction, "node", "demote", target).thenRun(", then", "node", "rm", target)
                 : Remedy.run(introduction, "node", "rm", target);

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.Advice;
@@ -66,6 +67,10 @@ public final class VolumeProblems {
         return new Problem(ProblemKind.RESTORE_STALLED, id, Problem.Severity.CRITICAL, volume, stack, message, remedy);
     }
 
+    static String waitId(ServiceId service, Slot slot) {
+        return service.value() + "/" + slot.suffix();
+    }
+
     /** Reports each distinct reason once, for the first slot that has it. */
     static void findWaits(ClusterState state, Service service, Problems found) {
         var waiting = new TreeMap<Slot, String>();
@@ -74,7 +79,7 @@ public final class VolumeProblems {
         }
         var reported = new TreeSet<String>();
         waiting.forEach((slot, reason) -> {
-            String id = service.id().value() + "/" + slot.suffix();
+            String id = waitId(service.id(), slot);
             Advice advice = LegacyText.volumeWait(reason);
             // A wait without a remedy is a transfer in progress.
             if (advice.remedy().isPresent() && reported.add(reason)) {

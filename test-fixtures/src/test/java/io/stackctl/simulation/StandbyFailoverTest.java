@@ -97,6 +97,24 @@ class StandbyFailoverTest {
     }
 
     @Test
+    void anAutomaticFailoverAsksForNoPromotion() {
+        steps.deploy(AUTO);
+        loseSource(60);
+        var advice = new TreeSet<String>();
+        for (int second = 0; second < 45; second++) {
+            pass(1);
+            advice.addAll(remedies(ProblemKind.VOLUME_WAIT));
+        }
+
+        assertThat(advice).singleElement().asString().startsWith("no action is needed");
+        assertThat(remedies(ProblemKind.VOLUME_FAILOVER))
+                .singleElement()
+                .asString()
+                .contains("node is back");
+        assertThat(remedies(ProblemKind.NODE_DOWN)).singleElement().asString().contains("node add --replace");
+    }
+
+    @Test
     void aNodeThatReturnsWithinTheWaitKeepsItsVolume() {
         steps.deploy(AUTO + ";wait=120s");
         NodeId home = home();
@@ -125,6 +143,7 @@ class StandbyFailoverTest {
         loseSource(90);
         pass(60);
         assertThat(running()).isEmpty();
+        assertThat(remedies(ProblemKind.VOLUME_WAIT)).singleElement().asString().contains("volume promote");
 
         promote(false);
         assertThat(running()).containsExactly(standby);
@@ -140,6 +159,7 @@ class StandbyFailoverTest {
         pass(60);
         assertThat(running()).isEmpty();
         assertThat(problems(ProblemKind.STANDBY)).contains("older than max_age");
+        assertThat(remedies(ProblemKind.VOLUME_WAIT)).singleElement().asString().contains("volume promote");
 
         promote(false);
         assertThat(running()).hasSize(1);
@@ -637,6 +657,13 @@ class StandbyFailoverTest {
         return steps.world.tasks().stream()
                 .filter(task -> task.phase() == Phase.RUNNING && !VolumeOperations.isLost(state(), task))
                 .map(task -> task.node().orElseThrow())
+                .toList();
+    }
+
+    private List<String> remedies(ProblemKind kind) {
+        return Problems.of(state(), steps.world.now).active().stream()
+                .filter(problem -> problem.kind() == kind)
+                .map(problem -> problem.remedy().text())
                 .toList();
     }
 
