@@ -37,6 +37,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                 .forEach(volume -> volume.nodes().forEach(node -> copies.add(new VolumeCopy(volume.name(), node))));
         var users = VolumeUsers.of(saved);
         var warnings = new ArrayList<String>();
+        var skippedPaths = new TreeSet<>(uncoveredHostPaths(saved, sources, lost));
         for (var match : new SnapshotMatcher(saved).newestMatches(snapshots, Optional::of)) {
             var planned = match.planned();
             var copy = new VolumeCopy(planned.volume(), planned.restore().from());
@@ -59,8 +60,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                 Optional<String> hostPath = snapshot.hostPath(copy.name());
                 if (hostPath.isPresent() && sources.hostPath(copy.name()).isEmpty()) {
                     // Without a destination it would fail forever, and so would the volumes that were saved with it.
-                    warnings.add("host directory " + hostPath.get()
-                            + " is not restored, because no service binds it with x-backup");
+                    skippedPaths.add(hostPath.get());
                     continue;
                 }
                 restores.put(copy, planned.restore());
@@ -70,6 +70,8 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                 }
             }
         }
+        skippedPaths.forEach(path ->
+                warnings.add("host directory " + path + " is not restored, because no service binds it with x-backup"));
         // An unfinished restore keeps its snapshot, unless a backup that is newer than the saved state shows that the
         // restore has finished.
         PlannedRestore.all(saved).stream()
@@ -152,6 +154,14 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                                 .allMatch(task -> task.node().stream().allMatch(lost)))
                 .flatMap(place -> place.tasks().stream())
                 .<Change>map(task -> new Change.RemoveTask(task.key()))
+                .toList();
+    }
+
+    private static List<String> uncoveredHostPaths(ClusterState saved, BackupSources sources, Predicate<NodeId> lost) {
+        return BackupCoverage.gaps(saved, sources).stream()
+                .filter(gap -> gap.reason() == CoverageGap.Reason.HOST_PATH)
+                .filter(gap -> gap.nodes().isEmpty() || gap.nodes().stream().anyMatch(lost))
+                .map(CoverageGap::name)
                 .toList();
     }
 }

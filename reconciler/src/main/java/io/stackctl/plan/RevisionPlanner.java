@@ -20,6 +20,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.standby.StandbyRemovals;
 import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -209,7 +210,9 @@ final class RevisionPlanner {
                 Optional.empty(),
                 context.origin());
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
-        return plan(from, from + 1, StandbyRemovals.warnings(state, draft.changes));
+        var warnings = new ArrayList<>(StandbyRemovals.warnings(state, draft.changes));
+        warnings.addAll(ServiceWarnings.restoredSecrets(draft));
+        return plan(from, from + 1, warnings);
     }
 
     Planned plan(long from, long to) {

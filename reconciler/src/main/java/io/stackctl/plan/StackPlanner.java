@@ -171,6 +171,7 @@ public final class StackPlanner {
     private static List<String> warnings(PlanDraft draft, ClusterState after, PlacementPreview placement) {
         var warnings = new ArrayList<>(NetworkPlanner.warnings(draft));
         warnings.addAll(SharedNames.warnings(draft));
+        warnings.addAll(ServiceWarnings.missingRestartPolicies(draft));
         warnings.addAll(StandbyWarnings.of(draft, after));
         warnings.addAll(StandbyRemovals.warnings(draft.state(), draft.changes));
         warnings.addAll(recurringWarnings(draft, after, placement));

@@ -151,8 +151,8 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             if (!shared.isEmpty()) {
                 return;
             }
-            if (volume.copies().isEmpty() && uses.stream().anyMatch(VolumeUse::external)) {
-                reportUnresponsiveNodes(name, allowed, exists);
+            if (volume.copies().isEmpty()) {
+                reportUnresponsiveNodes(name, uses, allowed, exists);
             }
             empty.retainAll(allowed);
             if (empty.size() == 1
@@ -232,7 +232,8 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         }
 
         /** An external volume is expected to exist, so its data may well be on a node that could not be asked. */
-        private void reportUnresponsiveNodes(String name, SortedSet<NodeId> allowed, boolean exists) {
+        private void reportUnresponsiveNodes(
+                String name, List<VolumeUse> uses, SortedSet<NodeId> allowed, boolean exists) {
             var unresponsive = new TreeSet<>(allowed);
             unresponsive.removeAll(reports.nodes().keySet());
             if (unresponsive.isEmpty()) {
@@ -240,7 +241,9 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             }
             var unknown =
                     "may have its data on " + VolumeReasons.names(state, unresponsive) + ", which did not respond";
-            if (exists) {
+            if (uses.stream().noneMatch(VolumeUse::external)) {
+                notes.add("volume " + name + " starts empty; if it is not new, it " + unknown);
+            } else if (exists) {
                 notes.add("external volume " + name + " is empty, but " + unknown);
             } else {
                 refusals.add("external volume " + name + " was not found, but " + unknown

@@ -368,6 +368,21 @@ class BackupScheduleTest {
     }
 
     @Test
+    void aRecoveryNamesAHostPathThatWasNeverBackedUp() {
+        repository("offsite", Optional.of("schedule=@daily"));
+        deployMount(new MountSpec.Bind("/srv/uploads", "/uploads", false, Optional.empty(), false), Map.of());
+        assertThat(RecoveryPlan.of(state, _ -> true, List.of(), 1).warnings())
+                .anyMatch(text -> text.contains("/srv/uploads is not restored"));
+    }
+
+    @Test
+    void aRecoveryDoesNotNameAHostPathOnASurvivingNode() {
+        repository("offsite", Optional.of("schedule=@daily"));
+        deployMount(new MountSpec.Bind("/srv/db", "/db", false, Optional.empty(), false), Map.of());
+        assertThat(RecoveryPlan.of(state, _ -> false, List.of(), 1).warnings()).isEmpty();
+    }
+
+    @Test
     void theLabelInTheRemedyEndsTheWarningForAVolumeThatCannotBeSaved() {
         repository("offsite", Optional.of("schedule=@daily"));
         for (var name : List.of(Optional.<String>empty(), Optional.of("db-{{.Node.ID}}"))) {

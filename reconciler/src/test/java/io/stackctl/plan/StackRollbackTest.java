@@ -24,6 +24,21 @@ class StackRollbackTest {
     }
 
     @Test
+    void aRollbackNamesTheSecretsThatGetAnEarlierValue() {
+        var web = Specs.files(Specs.service("demo_web"), List.of("demo_key", "demo_token"), List.of());
+        for (String version : List.of("old", "rotated")) {
+            var secrets = List.of(Specs.secret("demo_key", "same"), Specs.secret("demo_token", version));
+            deploys.deploy(Specs.with(Specs.stack("demo", web), secrets, List.of()));
+            deploys.settle();
+        }
+
+        assertThat(((Planned.Accepted) rollback(Optional.empty())).plan().warnings())
+                .singleElement()
+                .asString()
+                .startsWith("secret demo_token returns to an earlier value");
+    }
+
+    @Test
     void aRollbackCreatesARevisionThatRestoresTheLastSettledOne() {
         deploy("app:1");
         deploy("app:2");

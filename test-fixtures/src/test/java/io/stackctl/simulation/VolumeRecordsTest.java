@@ -27,7 +27,11 @@ class VolumeRecordsTest {
     @Test
     void aNodeThatDoesNotRespondHoldsUpOnlyAnExternalVolumeThatNoOtherNodeHas() {
         assertThat(adopt(Map.of(Namespace.LABEL, "a"), Map.of()))
-                .isEqualTo(new VolumeAdoption(List.of(), List.of(), List.of()));
+                .isEqualTo(new VolumeAdoption(
+                        List.of(),
+                        List.of(
+                                "volume rows starts empty; if it is not new, it may have its data on n2, which did not respond"),
+                        List.of()));
         assertThat(adopt(Map.of(), Map.of()).refusals())
                 .singleElement()
                 .asString()

@@ -1,0 +1,61 @@
+package io.stackctl.plan;
+
+import io.stackctl.release.run.RunTemplates;
+import io.stackctl.spec.FileReference;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
+import java.util.List;
+import java.util.TreeSet;
+
+/** Warns about service changes that can cause an outage after the deploy has succeeded. */
+final class ServiceWarnings {
+    private ServiceWarnings() {}
+
+    /** Names only new services, because Compose's default cannot be told from a deliberate {@code restart: no}. */
+    static List<String> missingRestartPolicies(PlanDraft draft) {
+        var names = new TreeSet<String>();
+        for (PlannedService service : draft.planned) {
+            if (service.isNew() && mayBeServerWithoutRestarts(service.spec())) {
+                names.add(service.spec().name());
+            }
+        }
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        return List.of("a crash or a reboot leaves " + VolumeWarnings.formatNames(names)
+                + " stopped; give each server process `restart: unless-stopped`");
+    }
+
+    private static boolean mayBeServerWithoutRestarts(ServiceSpec spec) {
+        return ProjectLifecycle.applies(spec)
+                && !ProjectLifecycle.isOneShot(spec)
+                && !spec.mode().job()
+                && !RunTemplates.hasNoReplicas(spec)
+                && spec.restart().condition() == Restart.Condition.NONE;
+    }
+
+    /** For a rollback. */
+    static List<String> restoredSecrets(PlanDraft draft) {
+        var names = new TreeSet<String>();
+        for (PlannedService service : draft.planned) {
+            for (FileReference secret : service.spec().container().secrets()) {
+                if (service.liveSpec()
+                        .filter(live -> hasOtherVersion(live, secret))
+                        .isPresent()) {
+                    names.add(secret.name());
+                }
+            }
+        }
+        return names.stream()
+                .map(name -> "secret " + name
+                        + " returns to an earlier value; if you revoked that, deploy with the current one")
+                .toList();
+    }
+
+    private static boolean hasOtherVersion(ServiceSpec live, FileReference secret) {
+        return live.container().secrets().stream()
+                .anyMatch(other -> other.target().equals(secret.target())
+                        && !other.version().equals(secret.version()));
+    }
+}
