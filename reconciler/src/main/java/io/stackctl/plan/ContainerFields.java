@@ -70,7 +70,8 @@ final class ContainerFields {
             var hook = hooks.get(index);
             var path = key + " " + (index + 1) + " ";
             fields.addReplacingTasks(
-                            path + "command", hook.command().isEmpty() ? "(of the image)" : Fields.list(hook.command()))
+                            path + "command",
+                            hook.command().isEmpty() ? "(image default)" : Fields.list(hook.command()))
                     .addReplacingTasks(path + "image", hook.image())
                     .addReplacingTasks(path + "user", hook.user())
                     .addReplacingTasks(path + "working_dir", hook.workingDirectory())

@@ -91,7 +91,7 @@ final class WritableUploadLosses {
                 upload.volume(),
                 hostnames,
                 "volume " + upload.volume()
-                        + " replaces the tasks' own copies, and receives only the writes on its node",
+                        + " replaces the tasks' own copies, and changes on other nodes will be lost",
                 "stackctl cp " + upload.service() + ".SLOT:" + upload.path() + " DIRECTORY");
     }
 }

@@ -6,6 +6,7 @@ import io.stackctl.diagnostic.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
@@ -55,9 +56,7 @@ final class UsageErrors {
             return "stackctl: unknown command: " + spec.qualifiedName() + " " + argument
                     + didYouMean(argument, spec.subcommands().keySet());
         }
-        Optional<String> hint =
-                spec.userObject() instanceof ProjectCommand command ? command.extraArgumentHint() : Optional.empty();
-        return argumentCountMessage(spec) + hint.map(line -> "\n" + line).orElse("");
+        return argumentCountMessage(spec, ProjectCommand::extraArgumentHint);
     }
 
     private static String missingArgumentMessage(MissingParameterException error) {
@@ -69,13 +68,14 @@ final class UsageErrors {
             return unmatchedArgumentMessage(error.getCommandLine().getCommandSpec(), unknown.get());
         }
         ArgSpec missing = error.getMissing().getFirst();
-        return missing instanceof OptionSpec option
-                ? "flag needs an argument: " + option.longestName()
-                : argumentCountMessage(error.getCommandLine().getCommandSpec());
+        if (missing instanceof OptionSpec option) {
+            return "flag needs an argument: " + option.longestName();
+        }
+        return argumentCountMessage(error.getCommandLine().getCommandSpec(), ProjectCommand::missingArgumentHint);
     }
 
     /** Describes how many arguments the command takes. */
-    private static String argumentCountMessage(CommandSpec spec) {
+    private static String argumentCountMessage(CommandSpec spec, Function<ProjectCommand, Optional<String>> hint) {
         int min = 0;
         int max = 0;
         for (var parameter : spec.positionalParameters()) {
@@ -94,7 +94,10 @@ final class UsageErrors {
                         : max == Integer.MAX_VALUE
                                 ? "requires at least " + count(min)
                                 : "requires at least " + min + " and at most " + count(max);
-        return "stackctl: '" + spec.qualifiedName() + "' " + expectation;
+        Optional<String> line =
+                spec.userObject() instanceof ProjectCommand command ? hint.apply(command) : Optional.empty();
+        return "stackctl: '" + spec.qualifiedName() + "' " + expectation
+                + line.map(text -> "\n" + text).orElse("");
     }
 
     private static String count(int arguments) {

@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.netty.channel.unix.Errors;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.stackctl.node.io.ConnectionErrors;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.proto.CertificateAuthorityGrpc;
@@ -273,6 +274,6 @@ public final class JoinClient {
         var description = status.getDescription();
         var cause = status.getCause();
         return (description == null ? status.getCode().toString() : description)
-                + (cause == null || cause.getMessage() == null ? "" : ": " + cause.getMessage());
+                + (cause == null || cause.getMessage() == null ? "" : ": " + ConnectionErrors.describe(cause));
     }
 }

@@ -15,6 +15,11 @@ public interface ProjectCommand {
         return Optional.empty();
     }
 
+    /** Returns a line to add to the usage error for a missing argument. */
+    default Optional<String> missingArgumentHint() {
+        return Optional.empty();
+    }
+
     /** Returns the help text that describes the argument's default value. */
     default String argumentDefaultHelp() {
         return "the stack of the Compose project in this directory";

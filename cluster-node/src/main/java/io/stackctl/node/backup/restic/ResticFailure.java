@@ -26,7 +26,7 @@ public final class ResticFailure extends IOException {
         LOCKED(
                 "repository is already locked",
                 "another restic process is using it; a lock left by a killed process on another host expires after 30 minutes"),
-        CREDENTIALS("(?i)Access ?Key ?Id", "check the storage's credentials"),
+        CREDENTIALS("(?i)Access ?Key ?Id|request signature", "check the storage's credentials"),
         ABSENT(
                 "(?s)(unable to open config file|Stat\\(<config/).*(no such file|does ?n.t exist|[ (]404[ ):]|Not ?Found)",
                 "there is no repository there; check the location"),

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.io.ConnectionErrors;
 import io.stackctl.node.io.Strings;
 import io.stackctl.node.limits.ClientLimits;
 import io.stackctl.policy.SpecPolicy;
@@ -28,16 +29,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Reports this manager's view of the other managers. They are queried in parallel, so the slowest determines the
  * duration.
  */
 public final class Diagnosis {
-    /** The prefix that Netty adds to the kernel's error message. */
-    private static final Pattern NETTY_ERROR_PREFIX = Pattern.compile("^.* failed with error\\(-?\\d+\\): ");
-
     private static final int MAX_VIOLATIONS = 50;
     private static final int MAX_VIOLATION_LENGTH = 2_000;
 
@@ -171,6 +168,6 @@ public final class Diagnosis {
         var cause = status.getCause();
         return cause == null || cause.getMessage() == null
                 ? String.valueOf(status.getDescription())
-                : NETTY_ERROR_PREFIX.matcher(cause.getMessage()).replaceFirst("");
+                : ConnectionErrors.describe(cause);
     }
 }

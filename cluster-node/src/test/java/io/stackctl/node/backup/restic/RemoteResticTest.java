@@ -121,6 +121,12 @@ class RemoteResticTest {
     }
 
     @Test
+    void aWrongSecretKeyPointsToTheCredentials() {
+        var restic = failingS3(403, "SignatureDoesNotMatch", "The request signature we calculated does not match.");
+        assertThatThrownBy(restic::repositoryId).hasMessageEndingWith("check the storage's credentials");
+    }
+
+    @Test
     void exitCodesComeFirstAndMessagesMaySpanLines() {
         var retry = "Stat(<config/>) returned error, retrying after 404.5ms: ";
         assertThat(reason(11, "new wording")).isEqualTo(ResticFailure.Reason.LOCKED);

@@ -83,7 +83,7 @@ public final class ClusterChecks {
             return Finding.fail(
                     "managers",
                     "the cluster has no leader",
-                    "start the managers that are down; if they are lost for good, see stackctl cluster recover");
+                    "start the managers that are down; if they are permanently lost, see stackctl cluster recover");
         }
         if (reachable <= needed && total > 1) {
             return Finding.warn(

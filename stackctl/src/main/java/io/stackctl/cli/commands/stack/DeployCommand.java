@@ -148,6 +148,12 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     }
 
     @Override
+    public Optional<String> missingArgumentHint() {
+        return Optional.of("For the Compose project in this directory, run: stackctl deploy --project")
+                .filter(_ -> !input.isProject());
+    }
+
+    @Override
     public boolean defaultToProjectStack() throws CommandException {
         var project = input.projectName(context);
         project.ifPresent(name -> stack = name);
