@@ -71,7 +71,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
             }
         }
         skippedPaths.forEach(path ->
-                warnings.add("host directory " + path + " is not restored, because no service binds it with x-backup"));
+                warnings.add("host path " + path + " is not restored, because no service binds it with x-backup"));
         // An unfinished restore keeps its snapshot, unless a backup that is newer than the saved state shows that the
         // restore has finished.
         PlannedRestore.all(saved).stream()
@@ -158,9 +158,13 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
     }
 
     private static List<String> uncoveredHostPaths(ClusterState saved, BackupSources sources, Predicate<NodeId> lost) {
+        // The state does not say where a stopped service has written.
+        boolean anyNodeLost = saved.nodes().values().anyMatch(node -> lost.test(node.id()));
         return BackupCoverage.gaps(saved, sources).stream()
                 .filter(gap -> gap.reason() == CoverageGap.Reason.HOST_PATH)
-                .filter(gap -> gap.nodes().isEmpty() || gap.nodes().stream().anyMatch(lost))
+                .filter(gap -> gap.nodes().isEmpty()
+                        ? anyNodeLost
+                        : gap.nodes().stream().anyMatch(lost))
                 .map(CoverageGap::name)
                 .toList();
     }

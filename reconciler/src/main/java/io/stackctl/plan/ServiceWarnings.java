@@ -48,8 +48,9 @@ final class ServiceWarnings {
             }
         }
         return names.stream()
-                .map(name -> "secret " + name
-                        + " returns to an earlier value; if you revoked that, deploy with the current one")
+                .map(
+                        name -> "secret " + name
+                                + " returns to its value in the restored revision; if you revoked that, deploy with the current one")
                 .toList();
     }
 

@@ -18,6 +18,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.lineage.BackupLines;
+import io.stackctl.plan.Deploys;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
 import io.stackctl.spec.DataDirectory;
@@ -369,6 +370,7 @@ class BackupScheduleTest {
 
     @Test
     void aRecoveryNamesAHostPathThatWasNeverBackedUp() {
+        apply(List.of(new Change.PutNode(Deploys.node(NODE.value()))));
         repository("offsite", Optional.of("schedule=@daily"));
         deployMount(new MountSpec.Bind("/srv/uploads", "/uploads", false, Optional.empty(), false), Map.of());
         assertThat(RecoveryPlan.of(state, _ -> true, List.of(), 1).warnings())
@@ -377,6 +379,7 @@ class BackupScheduleTest {
 
     @Test
     void aRecoveryDoesNotNameAHostPathOnASurvivingNode() {
+        apply(List.of(new Change.PutNode(Deploys.node(NODE.value()))));
         repository("offsite", Optional.of("schedule=@daily"));
         deployMount(new MountSpec.Bind("/srv/db", "/db", false, Optional.empty(), false), Map.of());
         assertThat(RecoveryPlan.of(state, _ -> false, List.of(), 1).warnings()).isEmpty();

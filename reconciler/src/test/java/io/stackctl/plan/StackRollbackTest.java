@@ -35,7 +35,7 @@ class StackRollbackTest {
         assertThat(((Planned.Accepted) rollback(Optional.empty())).plan().warnings())
                 .singleElement()
                 .asString()
-                .startsWith("secret demo_token returns to an earlier value");
+                .startsWith("secret demo_token returns to its value in the restored revision");
     }
 
     @Test

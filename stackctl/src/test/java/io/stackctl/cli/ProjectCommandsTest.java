@@ -71,7 +71,9 @@ class ProjectCommandsTest {
     @Test
     void onlyAProjectIsDeployedWithoutAName() throws IOException {
         Files.writeString(file, "services: {web: {image: 'app:1', pull_policy: always}}");
-        assertThat(run("deploy -d -c " + file).err()).contains("requires 1 argument");
+        assertThat(run("deploy -d -c " + file).err())
+                .contains("requires 1 argument")
+                .doesNotContain("--project");
         assertThat(run("deploy").err()).contains("run: stackctl deploy --project");
         assertThat(run("diff").err()).contains("run: stackctl diff --project");
         var deploy = run("deploy -d --project");

@@ -100,6 +100,11 @@ public final class StackInput {
         return compose;
     }
 
+    /** Whether the user has named neither a file nor a project. */
+    public boolean selectsNothing() {
+        return !isProject() && !compose.hasFiles();
+    }
+
     /**
      * Returns notes for the plan about keys that Docker ignores but stackctl applies, and about a project's bind
      * mounts.

@@ -160,12 +160,12 @@ record VolumeTransfer(
                 MissingSourceCheck.run(state, nodes, name, client);
             }
         }
-        if (from.isPresent() && isOtherHost(state, from.get(), to)) {
-            client.warn("the services will no longer see the data on node " + VolumeReasons.name(state, from.get())
-                    + ", which stays there as an old copy");
-        }
         try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
             lease.begin(from, target.found().keySet());
+            if (from.isPresent() && isOtherHost(state, from.get(), to) && !hasDisappeared(state, volumes, from.get())) {
+                client.warn("the services will no longer see the data on node " + VolumeReasons.name(state, from.get())
+                        + ", which stays there as an old copy");
+            }
             for (var name : volumes) {
                 nodes.acceptCurrentData(to, name);
             }
@@ -173,6 +173,11 @@ record VolumeTransfer(
                     "Switched " + String.join(", ", volumes) + " to the existing copy on node " + target.hostname(),
                     request.getDetach());
         }
+    }
+
+    private static boolean hasDisappeared(ClusterState state, List<String> volumes, NodeId node) {
+        return volumes.stream()
+                .allMatch(name -> VolumeOperations.nodesWaitingFor(state, name).contains(node));
     }
 
     /** A host that has rejoined is a new node with the same name, and its former node may have been removed. */

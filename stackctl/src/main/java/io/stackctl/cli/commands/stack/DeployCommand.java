@@ -149,8 +149,8 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
 
     @Override
     public Optional<String> missingArgumentHint() {
-        return Optional.of("For the Compose project in this directory, run: stackctl deploy --project")
-                .filter(_ -> !input.isProject());
+        return Optional.of("For a Compose project in this directory, run: stackctl deploy --project")
+                .filter(_ -> input.selectsNothing());
     }
 
     @Override

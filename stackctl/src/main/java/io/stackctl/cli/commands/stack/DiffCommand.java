@@ -81,8 +81,8 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
 
     @Override
     public Optional<String> missingArgumentHint() {
-        return Optional.of("For the Compose project in this directory, run: stackctl diff --project")
-                .filter(_ -> !input.isProject());
+        return Optional.of("For a Compose project in this directory, run: stackctl diff --project")
+                .filter(_ -> input.selectsNothing());
     }
 
     @Override

@@ -84,8 +84,10 @@ public final class RootCertificateCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS.number();
             }
         }
-        context.printNotice(
-                "Existing client certificates and values of STACKCTL_CA_DIGEST stop working when the rotation completes.");
+        if (!quiet) {
+            context.printNotice(
+                    "Existing client certificates and values of STACKCTL_CA_DIGEST stop working when the rotation completes.");
+        }
         var started = rotate();
         if (!detach) {
             // Reconnect with the context's renewed certificate, because the rotation invalidates the old one and

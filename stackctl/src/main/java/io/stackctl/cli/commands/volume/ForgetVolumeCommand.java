@@ -57,7 +57,7 @@ public final class ForgetVolumeCommand implements Callable<Integer> {
                     context,
                     yes,
                     "This gives up " + VolumeRows.describe(name, copies.getFirst())
-                            + ". Its tasks will start on another node, without this data.");
+                            + ". Its tasks will start without this data.");
             client.volumes().forget(name, copies.getFirst().nodeId());
             context.printLine(name);
         }

@@ -88,8 +88,8 @@ public final class PromoteVolumeCommand implements Callable<Integer> {
         String loss = " on " + copy.hostname() + " has the data from " + StandbyRows.dataTime(copy)
                 + ". A promotion loses all later writes.";
         if (standby.isOutdated()) {
-            return "The standby of " + name + loss
-                    + " The copy also lacks the volumes that were added and the data that was imported or restored since then.";
+            return "The standby of " + name + " (with any volumes copied along with it)" + loss
+                    + " The copy also lacks any volumes that were added and any data that was imported or restored since then.";
         }
         return "The standby of " + String.join(", ", standby.group()) + loss;
     }

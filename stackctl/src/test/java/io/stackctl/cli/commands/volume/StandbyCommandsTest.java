@@ -88,7 +88,8 @@ final class StandbyCommandsTest {
         standby("data").addGroup("logs").setState("outdated");
 
         assertThat(run("volume promote --force data").err())
-                .contains("The standby of data on node-b", "lacks the volumes that were added");
+                .contains("The standby of data ", "lacks any volumes that were added")
+                .doesNotContain("logs");
     }
 
     @Test
