@@ -119,8 +119,11 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         return holdTimeout.orElse(proxy.settings().holdTimeout());
     }
 
-    /** Holds a connection until there are backends. Returns false if too many are waiting or the port is closed. */
-    boolean hold(TcpConnection connection) {
+    /**
+     * Holds a connection until there are backends. Returns false if too many are waiting or the port is closed.
+     * Synchronized, because connections on different event loops would otherwise both take the last place.
+     */
+    synchronized boolean hold(TcpConnection connection) {
         if (held.size() >= proxy.settings().maxHeldPerPort()
                 || proxy.holdLimit().inUse() >= proxy.settings().maxHeld()) {
             evictHalfClosed();

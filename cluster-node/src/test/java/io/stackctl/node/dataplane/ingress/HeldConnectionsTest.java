@@ -10,14 +10,18 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.node.FreePorts;
 import io.stackctl.node.io.EventLoops;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -80,6 +84,35 @@ final class HeldConnectionsTest {
             serve(a.backend());
             assertThat(clients.take().get()).isEqualTo("a");
         }
+    }
+
+    @Test
+    void connectionsThatArriveAtOnceDoNotExceedTheLimit() throws Exception {
+        var context = new ProxyContext(LOOPS, settings(Duration.ofSeconds(30), 1, 50));
+        var frontend = frontend(Optional.empty(), port);
+        var acceptor = new TcpAcceptor(context, new BackendLists(context, frontend), frontend);
+        var held = new AtomicInteger();
+        var mostHeld = new AtomicInteger();
+        var socket = LOOPS.newSocket(InetAddress.getLoopbackAddress());
+        var client = new RelayEnd(socket, context.budget());
+        Callable<Object> arrivals = Executors.callable(() -> {
+            var connection = new TcpConnection(context, acceptor, client, new Backends(List.of()));
+            for (int i = 0; i < 100_000; i++) {
+                if (acceptor.hold(connection)) {
+                    mostHeld.accumulateAndGet(held.incrementAndGet(), Math::max);
+                    held.decrementAndGet();
+                    acceptor.release(connection);
+                }
+            }
+        });
+        try (var threads = Executors.newCachedThreadPool()) {
+            for (var result : threads.invokeAll(Collections.nCopies(8, arrivals))) {
+                result.get();
+            }
+        } finally {
+            socket.unsafe().closeForcibly();
+        }
+        assertThat(mostHeld).hasValue(1);
     }
 
     @Test
