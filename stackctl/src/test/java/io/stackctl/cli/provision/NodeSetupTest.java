@@ -296,6 +296,19 @@ class NodeSetupTest {
                 .contains(message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"--yes, restored", "--read-only, drill", "--read-only --new-context mine, mine"})
+    void aDrillAndARealRestoreUseDifferentContexts(String options, String expected) throws Exception {
+        for (String name : List.of("restored", "drill", "mine")) {
+            hosts.run("a", 0, "context", "create", name, "--host", "ssh://a");
+        }
+        var passphrase = Files.writeString(directory.resolve("passphrase"), "a long enough passphrase");
+        String line = "cluster restore --install a --repository /backups --passphrase-file " + passphrase;
+
+        assertThat(hosts.run("a", 1, (line + " " + options).split(" ", -1)))
+                .contains("context \"" + expected + "\" already exists");
+    }
+
     private String refusal() {
         return String.valueOf(assertThatThrownBy(() -> create("a")).actual().getMessage());
     }

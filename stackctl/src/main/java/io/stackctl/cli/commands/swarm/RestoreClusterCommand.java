@@ -141,7 +141,8 @@ public final class RestoreClusterCommand implements Callable<Integer> {
 
     private ExitCode installAndRestore(Source source) throws CommandException, ClusterException, InterruptedException {
         var result = new AtomicReference<DisasterRecoveryClient.RestoreResult>();
-        boolean applied = hosts.install(context, (client, address) -> {
+        String newContext = hosts.contextName(repository.readOnly);
+        boolean applied = hosts.install(context, newContext, (client, address) -> {
             try {
                 var restored = source.restoreOn(client, address);
                 result.set(restored);
@@ -153,9 +154,9 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         if (!applied) {
             return ExitCode.SUCCESS;
         }
-        context.printNotice("Before you run commands on the restored cluster, select it with: stackctl context use "
-                + hosts.contextName());
-        try (var client = context.inContext(hosts.contextName()).connect()) {
+        context.printNotice(
+                "Before you run commands on the restored cluster, select it with: stackctl context use " + newContext);
+        try (var client = context.inContext(newContext).connect()) {
             var restored = Objects.requireNonNull(result.get());
             if (!file.isEmpty()) {
                 return afterFileRestore(client, restored);

@@ -27,7 +27,7 @@ final class RestoreHostOptions {
     @Option(
             names = "--new-context",
             paramLabel = "NAME",
-            description = "Name of the context that --install creates (default: restored)")
+            description = "Name of the context that --install creates (default: restored, or drill with --read-only)")
     private Optional<String> contextName = Optional.empty();
 
     @Option(
@@ -59,16 +59,17 @@ final class RestoreHostOptions {
         }
     }
 
-    String contextName() {
-        return contextName.orElse("restored");
+    /** A drill must not take the name that a real restore will need. */
+    String contextName(boolean drill) {
+        return contextName.orElse(drill ? "drill" : "restored");
     }
 
     /** Returns false after a dry run. */
-    boolean install(CommandContext context, NodeSetup.Initializer restore)
+    boolean install(CommandContext context, String newContext, NodeSetup.Initializer restore)
             throws CommandException, ClusterException, InterruptedException {
         try (var sessions = new SshSessions(context)) {
             return new NodeSetup(context, sessions, packages, approval, firewall, networkInterface)
-                    .restore(contextName(), SshSessions.parse(logins), restore);
+                    .restore(newContext, SshSessions.parse(logins), restore);
         }
     }
 }
