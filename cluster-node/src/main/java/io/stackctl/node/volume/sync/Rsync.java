@@ -1,6 +1,7 @@
 package io.stackctl.node.volume.sync;
 
 import com.google.protobuf.ByteString;
+import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.volume.mirror.CopyFailure;
 import io.stackctl.wire.proto.SyncOffer;
@@ -62,9 +63,9 @@ final class Rsync {
         }
     }
 
-    static void send(Path directory, SyncOffer offer, SyncTunnel tunnel) throws IOException, InterruptedException {
+    static void send(Path directory, SyncTunnel tunnel) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of("rsync", "--server", "--sender", CLIENT_CAPABILITIES));
-        command.addAll(options(offer));
+        command.addAll(COMMON_OPTIONS);
         command.addAll(List.of(".", "./"));
         run(command, directory, tunnel, true);
     }
@@ -74,7 +75,11 @@ final class Rsync {
         long blockBytes = Math.clamp(
                 Long.highestOneBit(offer.getLargestFile() / BLOCKS_PER_FILE), MIN_BLOCK_BYTES, MAX_BLOCK_BYTES);
         var command = new ArrayList<>(List.of("sh", "-c", CLIENT, "rsync"));
-        command.addAll(options(offer));
+        command.addAll(COMMON_OPTIONS);
+        // Before 3.3, this option keeps the old bytes where an existing file should end in zeros.
+        if (offer.getSparse() && new VolumeDirectory(directory).isEmpty()) {
+            command.add("--sparse");
+        }
         command.addAll(List.of(
                 "--no-inc-recursive",
                 "--delete-before",
@@ -87,15 +92,6 @@ final class Rsync {
                 "source:./",
                 "./"));
         run(command, directory, tunnel, false);
-    }
-
-    private static List<String> options(SyncOffer offer) {
-        var options = new ArrayList<>(COMMON_OPTIONS);
-        if (offer.getSparse()) {
-            // Only if needed, because it also punches holes into files that a database has preallocated.
-            options.add("--sparse");
-        }
-        return options;
     }
 
     private static void run(List<String> command, Path directory, SyncTunnel tunnel, boolean endsFirst)

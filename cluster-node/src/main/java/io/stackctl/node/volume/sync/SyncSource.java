@@ -151,6 +151,6 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
             tunnel.sendAll(input);
         }
         tunnel.send(SyncTunnel.END_OF_SECTION);
-        Rsync.send(mirror.directory(), offer, tunnel);
+        Rsync.send(mirror.directory(), tunnel);
     }
 }
