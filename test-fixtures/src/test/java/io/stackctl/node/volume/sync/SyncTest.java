@@ -143,6 +143,16 @@ class SyncTest {
                 .isEqualTo(-1);
     }
 
+    @Test
+    void aTailThatBecomesZeroIsCopiedBesideASparseFile() throws Exception {
+        shell(source, "truncate -s 1M sparse; printf AAAAAAAA >table");
+        sync("1", "");
+        shell(source, "truncate -s 1 table; truncate -s 8 table");
+        sync("2", "1");
+
+        assertThat(stored("data", "2").resolve("table")).hasBinaryContent(new byte[] {'A', 0, 0, 0, 0, 0, 0, 0});
+    }
+
     /** The link breaks inside each volume's offer, stamps and file data, and just before the end of its rsync. */
     @Test
     void anInterruptedSyncLeavesThePreviousCopyOfTheWholeGroup() throws Exception {
