@@ -12,7 +12,7 @@ import java.util.Arrays;
  * supports.
  */
 public final class LogFormat {
-    private static final int CURRENT = 9;
+    private static final int CURRENT = 10;
 
     /**
      * The highest format that this version reads, which a node announces in its description. Upgrade tests set the
