@@ -56,6 +56,9 @@ final class PublicMembers {
             if (!isOpen(type)) {
                 return;
             }
+            if (type.isRecord()) {
+                lines.add(components(type));
+            }
             Stream.of(type.getConstructors()).forEach(made -> lines.add(line(type, "new", made, "")));
             Stream.of(type.getMethods())
                     .filter(method -> !method.isSynthetic() && method.getDeclaringClass() != Object.class)
@@ -80,6 +83,13 @@ final class PublicMembers {
             }
         }
         return true;
+    }
+
+    /** A record pattern lists every component in order, so any change to this line breaks callers' source code. */
+    private static String components(Class<?> record) {
+        return Stream.of(record.getRecordComponents())
+                .map(component -> component.getGenericType().getTypeName() + " " + component.getName())
+                .collect(Collectors.joining(",", record.getName() + " record(", ")"));
     }
 
     private static String line(Class<?> type, String name, Executable member, String result) {

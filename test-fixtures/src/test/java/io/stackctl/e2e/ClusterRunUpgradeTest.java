@@ -14,11 +14,10 @@ import org.junit.jupiter.api.Test;
 /** {@code run} at each stage of an upgrade from a version that cannot attach to a one-off task. */
 @Tag("cluster")
 class ClusterRunUpgradeTest {
-    private static final String VERSION_1_0_0 = "32895a6";
 
     @Test
     void oldDaemonsLoseNothingSilentlyAndTheOldCliKeepsWorking() throws IOException {
-        Path old = FormerBuild.of(VERSION_1_0_0);
+        Path old = FormerBuild.of(FormerBuild.FORMAT_8);
         try (var cluster = LabCluster.found(Lab.start(2), 1, old)) {
             Member manager = cluster.member(1);
             cluster.deployed(manager, "demo", """

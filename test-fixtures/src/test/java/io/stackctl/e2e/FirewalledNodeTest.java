@@ -148,7 +148,7 @@ class FirewalledNodeTest {
     @Test
     void anUpgradeFromADaemonThatOnlyProxiesLosesNoRequest() throws IOException {
         var ufw = PackageLayer.with("ufw");
-        cluster = LabCluster.found(Lab.start(1), 1, FormerBuild.of(FormerBuild.PREVIOUS));
+        cluster = LabCluster.found(Lab.start(1), 1, FormerBuild.of(FormerBuild.FORMAT_8));
         node = cluster.member(1);
         run(ufw, "ufw allow 8080/tcp\nufw --force enable");
         useProxyMode();

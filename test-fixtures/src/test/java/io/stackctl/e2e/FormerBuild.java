@@ -11,8 +11,11 @@ final class FormerBuild {
     /** A version without OIDC event conditions, which recorded no anonymous volumes and kept no writes to project files. */
     static final String FORMAT_7 = "36f2c95";
 
-    /** The latest release, 1.0.0, which writes log format 8. */
-    static final String PREVIOUS = "32895a6";
+    /** Version 1.0.0, which stores reasons as text and, in proxy mode, serves published ports only from the daemon. */
+    static final String FORMAT_8 = "32895a6";
+
+    /** The latest release, 1.1.0, which writes log format 9. */
+    static final String PREVIOUS = "34f3b21";
 
     private FormerBuild() {}
 

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Starts this version on the data directories that released versions wrote, next to an engine that has their volumes.
@@ -47,7 +47,8 @@ class ReleasedNodesTest {
         "57e800e, shop_web, false",
         "b0a0f09, shop_db, false",
         "36f2c95, shop_db, true",
-        "32895a6, shop_db, true"
+        "32895a6, shop_db, true",
+        "34f3b21, shop_db, true"
     })
     void theStacksAreUnchangedAndTheirServicesFindTheirVolumes(String commit, String service, boolean hasProject)
             throws IOException {
@@ -85,9 +86,10 @@ class ReleasedNodesTest {
         }
     }
 
-    @Test
-    void aBackupFileAndARepositoryOfTheFirstReleaseBringBackTheData(@TempDir Path repository) throws IOException {
-        var release = RELEASED.resolve("32895a6");
+    @ParameterizedTest
+    @ValueSource(strings = {"32895a6", "34f3b21"})
+    void aBackupFileAndARepositoryBringBackTheData(String commit, @TempDir Path repository) throws IOException {
+        var release = RELEASED.resolve(commit);
         Commands.require(
                 List.of("tar", "-xzf", release.resolve("repository.tar.gz").toString(), "-C", repository.toString()));
         try (var cluster = new LabCluster(Lab.start(1), 1)) {
@@ -136,7 +138,7 @@ class ReleasedNodesTest {
                         .as("with its data on the host, the service runs when the command ends")
                         .isEqualTo("kept\n");
             } finally {
-                cluster.keepLogs("released-repository");
+                cluster.keepLogs("released-repository-" + commit);
             }
         }
     }
