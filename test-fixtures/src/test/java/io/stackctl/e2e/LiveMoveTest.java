@@ -6,6 +6,7 @@ import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.FreePorts;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
@@ -13,6 +14,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LiveMoveTest {
+    @Test
+    void syncsAndArchivesGoDirectlyToAWorker(@TempDir Path root) throws Exception {
+        Assumptions.assumeTrue(Commands.run("sh", "-c", "command -v rsync") == 0, "requires rsync");
+        try (var a = new RemedyHost(root, "a");
+                var b = new RemedyHost(root, "b")) {
+            a.init();
+            b.join(a, "worker");
+            for (String stack : List.of("live", "archive")) {
+                a.volumes.write(stack + "_data", "rows");
+                a.good(a.deployment(stack, "services: {db: {<<: *app, volumes: [data:/data]}}\nvolumes: {data: {}}"));
+            }
+
+            assertThat(a.good("volume move live_data b"))
+                    .contains("Copying the last changes")
+                    .doesNotContain("through the leader", "stopped for the whole copy");
+            assertThat(b.dataOf("live_db")).isEqualTo("rows");
+
+            b.volumes.ensure("archive_data", Map.of(), Map.of("size", "1g"));
+            assertThat(a.good("volume move archive_data b"))
+                    .contains("stopped for the whole copy")
+                    .doesNotContain("through the leader");
+            assertThat(b.dataOf("archive_db")).isEqualTo("rows");
+        }
+    }
+
     @Test
     void aMoveIsRelayedOrFallsBackToAnArchive(@TempDir Path root) throws Exception {
         Assumptions.assumeTrue(Commands.run("sh", "-c", "command -v rsync") == 0, "requires rsync");

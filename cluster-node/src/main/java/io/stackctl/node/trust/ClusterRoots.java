@@ -2,27 +2,41 @@ package io.stackctl.node.trust;
 
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.wire.tls.CertificatePaths;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The trust manager for one cluster's nodes and clients. Besides a chain to a root, it requires that the certificate
- * names this cluster, because one root may serve several clusters, and that a server is a manager.
+ * names this cluster, because one root may serve several clusters, and that a server is a manager. The only
+ * exception is {@link #pinnedTo}.
  */
 final class ClusterRoots extends X509ExtendedTrustManager {
     private final ClusterId cluster;
+    private final Optional<NodeId> pinnedServer;
     private volatile Trusted trusted;
 
     private record Trusted(String pem, X509ExtendedTrustManager validator) {}
 
     ClusterRoots(ClusterId cluster, String pem) throws TrustException {
+        this(cluster, read(pem), Optional.empty());
+    }
+
+    private ClusterRoots(ClusterId cluster, Trusted trusted, Optional<NodeId> pinnedServer) {
         this.cluster = cluster;
-        this.trusted = read(pem);
+        this.trusted = trusted;
+        this.pinnedServer = pinnedServer;
+    }
+
+    /** Returns a trust manager with the current roots that accepts only this node as a server, in either role. */
+    ClusterRoots pinnedTo(NodeId server) {
+        return new ClusterRoots(cluster, trusted, Optional.of(server));
     }
 
     String current() {
@@ -55,11 +69,14 @@ final class ClusterRoots extends X509ExtendedTrustManager {
         }
     }
 
-    private void requireManager(X509Certificate[] chain) throws CertificateException {
+    private void requireExpectedServer(X509Certificate[] chain) throws CertificateException {
         if (!(requireSameCluster(chain) instanceof Subject subject)) {
             throw new CertificateException("the server did not present a node certificate");
         }
-        if (subject.role() != Node.Role.MANAGER) {
+        if (pinnedServer.isPresent() && !pinnedServer.get().equals(subject.node())) {
+            throw new CertificateException("the server is node " + subject.node() + ", not node " + pinnedServer.get());
+        }
+        if (pinnedServer.isEmpty() && subject.role() != Node.Role.MANAGER) {
             throw new CertificateException("node " + subject.node() + " is not a manager");
         }
     }
@@ -75,7 +92,7 @@ final class ClusterRoots extends X509ExtendedTrustManager {
     public void checkServerTrusted(X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
             throws CertificateException {
         trusted.validator.checkServerTrusted(chain, authType, engine);
-        requireManager(chain);
+        requireExpectedServer(chain);
     }
 
     @Override
@@ -89,7 +106,7 @@ final class ClusterRoots extends X509ExtendedTrustManager {
     public void checkServerTrusted(X509Certificate[] chain, String authType, @Nullable Socket socket)
             throws CertificateException {
         trusted.validator.checkServerTrusted(chain, authType, socket);
-        requireManager(chain);
+        requireExpectedServer(chain);
     }
 
     @Override
@@ -101,7 +118,7 @@ final class ClusterRoots extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         trusted.validator.checkServerTrusted(chain, authType);
-        requireManager(chain);
+        requireExpectedServer(chain);
     }
 
     @Override

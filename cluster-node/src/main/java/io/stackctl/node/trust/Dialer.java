@@ -11,7 +11,7 @@ import io.stackctl.wire.MetadataLimit;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates channels to managers with a node's credentials. After a certificate renewal, a channel presents the new
+ * Creates channels to other nodes with a node's credentials. After a certificate renewal, a channel presents the new
  * certificate on its next connection.
  */
 public final class Dialer {
@@ -38,6 +38,14 @@ public final class Dialer {
     /** Creates a channel to a specific manager. Any other manager at this address is rejected. */
     public ManagedChannel dial(PeerAddress address, NodeId node) {
         return open(address, node.value(), loops, credentials.clientContext());
+    }
+
+    /**
+     * Creates a channel for one transfer of volume data to a specific node. The node may be a worker, so the channel
+     * must never carry a call that is meant for a manager.
+     */
+    public ManagedChannel dialForVolumeData(PeerAddress address, NodeId node) {
+        return open(address, node.value(), loops, credentials.pinnedClientContext(node));
     }
 
     /** {@code name} must appear in the server's certificate. */

@@ -13,6 +13,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import io.stackctl.cluster.NodeId;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -111,11 +112,20 @@ public final class NodeCredentials {
 
     /** Returns a client context for connecting to this cluster's managers. */
     public SslContext clientContext() {
+        return clientContext(roots);
+    }
+
+    /** Returns a client context for one transfer to this node, which may be a worker. It keeps the current roots. */
+    SslContext pinnedClientContext(NodeId server) {
+        return clientContext(roots.pinnedTo(server));
+    }
+
+    private SslContext clientContext(ClusterRoots trustManager) {
         try {
             return GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
                     .protocols(PROTOCOLS)
                     .keyManager(keys)
-                    .trustManager(roots)
+                    .trustManager(trustManager)
                     .sessionTimeout(SESSION_TIMEOUT_SECONDS)
                     .build();
         } catch (SSLException e) {

@@ -1,6 +1,7 @@
 package io.stackctl.node.trust;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -28,6 +29,7 @@ import io.stackctl.wire.proto.RaftGrpc;
 import io.stackctl.wire.proto.RaftRequest;
 import io.stackctl.wire.proto.RenewCertificateRequest;
 import io.stackctl.wire.proto.RenewalsGrpc;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -324,6 +326,69 @@ class NodePortTest {
         assertThat(refusal(wrong)).isEqualTo(Status.Code.UNAVAILABLE);
         right.shutdownNow();
         wrong.shutdownNow();
+    }
+
+    @Test
+    void aWorkerIsAServerOnlyForVolumeDataThatIsMeantForIt() throws Exception {
+        NodeCredentials own = member(new NodeId("worker2"), Node.Role.WORKER);
+        var dialer = new Dialer(loops, own);
+        try (NodePort worker = openPort(member(WORKER, Node.Role.WORKER))) {
+            var address = new PeerAddress("127.0.0.1", worker.port());
+            connect(dialer.dialForVolumeData(address, WORKER));
+
+            assertUntrusted(dialer.dial(address), "matching swarm-manager");
+            assertUntrusted(dialer.dial(address, WORKER), "node worker1 is not a manager");
+            assertUntrusted(dialer.dialForVolumeData(address, MANAGER), "matching manager1");
+            // Every worker's certificate has this name, so the host name check alone would pass.
+            assertUntrusted(
+                    dialer.dialForVolumeData(address, new NodeId(Subject.WORKER)), "the server is node worker1");
+        }
+    }
+
+    @Test
+    void volumeDataGoesToAManagerOnlyIfItIsTheExpectedNode() throws Exception {
+        var dialer = new Dialer(loops, member(WORKER, Node.Role.WORKER));
+        var address = new PeerAddress("127.0.0.1", port.port());
+        connect(dialer.dialForVolumeData(address, MANAGER));
+        assertUntrusted(dialer.dialForVolumeData(address, WORKER), "matching worker1");
+    }
+
+    @Test
+    void volumeDataStaysInTheCluster() throws Exception {
+        var dialer = new Dialer(loops, member(MANAGER, Node.Role.MANAGER));
+        try (NodePort otherCluster = openPort(
+                        credentials(authority, WORKER, Node.Role.WORKER, new ClusterId("c2"), Trust.CERTIFICATE_LIFE));
+                NodePort otherRoot = openPort(credentials(
+                        Authority.create(now), WORKER, Node.Role.WORKER, CLUSTER, Trust.CERTIFICATE_LIFE))) {
+            assertUntrusted(
+                    dialer.dialForVolumeData(new PeerAddress("127.0.0.1", otherCluster.port()), WORKER),
+                    "belongs to cluster c2");
+            assertUntrusted(
+                    dialer.dialForVolumeData(new PeerAddress("127.0.0.1", otherRoot.port()), WORKER), "PKIX path");
+        }
+    }
+
+    private NodePort openPort(NodeCredentials credentials) throws IOException {
+        NodePort opened = NodePort.open(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                loops,
+                credentials,
+                () -> ClusterState.EMPTY,
+                Instant::now);
+        opened.serve(new StubServices.Root(), Access.ANYONE);
+        return opened;
+    }
+
+    private static void connect(ManagedChannel channel) {
+        try {
+            query(Rpc.GET_ROOT, channel);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static void assertUntrusted(ManagedChannel channel, String reason) {
+        assertThatThrownBy(() -> connect(channel)).cause().hasMessageContaining(reason);
     }
 
     private static Status.Code refusal(ManagedChannel channel) {

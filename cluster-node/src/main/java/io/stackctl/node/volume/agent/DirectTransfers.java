@@ -22,8 +22,8 @@ public record DirectTransfers(VolumeReceiver receiver, Supplier<Optional<Dialer>
     Optional<VolumeSender> connect(VolumePeer peer) throws InterruptedException {
         var channel = PeerAddress.parse(peer.getAddress())
                 .filter(address -> !address.host().isEmpty())
-                .flatMap(address ->
-                        dialer.get().map(available -> available.dial(address, new NodeId(peer.getNodeId()))));
+                .flatMap(address -> dialer.get()
+                        .map(available -> available.dialForVolumeData(address, new NodeId(peer.getNodeId()))));
         return channel.isPresent() ? VolumeSender.open(peer, channel.get()) : Optional.empty();
     }
 }

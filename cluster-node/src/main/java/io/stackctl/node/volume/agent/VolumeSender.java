@@ -12,6 +12,7 @@ import io.stackctl.wire.proto.VolumeDataGrpc;
 import io.stackctl.wire.proto.VolumePeer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -47,7 +48,12 @@ final class VolumeSender implements SyncTunnel, AutoCloseable {
             accepted = sender.call.write(first, CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     && sender.call.read(CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS) != null;
         } catch (StatusException | TimeoutException failure) {
-            LOG.info("cannot send volume data directly to node {}: {}", receiver.getHostname(), failure.toString());
+            // The status of a failed connection or handshake says only "io exception".
+            LOG.warn(
+                    "cannot send volume data directly to node {} at {}, so the leader relays it: {}",
+                    receiver.getHostname(),
+                    receiver.getAddress(),
+                    Objects.requireNonNullElse(failure.getCause(), failure).toString());
         } finally {
             if (!accepted) {
                 sender.close();

@@ -183,8 +183,12 @@ public final class VolumeNodes {
     VolumePeer.Builder peer(NodeId node, String token) {
         return VolumePeer.newBuilder()
                 .setNodeId(node.value())
-                .setHostname(VolumeReasons.name(publisher.state(), node))
+                .setHostname(hostname(node))
                 .setToken(token);
+    }
+
+    String hostname(NodeId node) {
+        return VolumeReasons.name(publisher.state(), node);
     }
 
     String address(NodeId node) {

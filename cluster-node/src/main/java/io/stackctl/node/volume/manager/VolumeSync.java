@@ -18,9 +18,13 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Brings a node's synced copy of some volumes up to date, once or repeatedly. Relays the data if the nodes cannot connect. */
 final class VolumeSync {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeSync.class);
+
     private final VolumeNodes nodes;
     private final ClientProgress client;
     private final List<String> volumes;
@@ -135,6 +139,13 @@ final class VolumeSync {
     private void noteRelayed() throws StatusException, InterruptedException {
         if (!relayed) {
             relayed = true;
+            // A standby's copy has no client to tell.
+            LOG.warn(
+                    "relaying {} from node {} to node {}, because the source cannot connect to {}; its log has the cause",
+                    String.join(", ", volumes),
+                    nodes.hostname(from),
+                    nodes.hostname(to),
+                    nodes.address(to));
             for (String name : volumes) {
                 client.reportStep(
                         "Sending " + name + " through the leader, because the nodes cannot connect to each other");
