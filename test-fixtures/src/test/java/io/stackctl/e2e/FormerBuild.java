@@ -14,6 +14,9 @@ final class FormerBuild {
     /** Version 1.0.0, which stores reasons as text and, in proxy mode, serves published ports only from the daemon. */
     static final String FORMAT_8 = "32895a6";
 
+    /** Version 1.1.0, which does not verify the bytes of a copy. */
+    static final String FORMAT_9 = "34f3b21";
+
     /** The latest release, 1.1.0, which writes log format 9. */
     static final String PREVIOUS = "34f3b21";
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,7 +45,9 @@ class DebianKernelsTest {
         public static void main(String[] classes) {
             var request = LauncherDiscoveryRequestBuilder.request()
                     .selectors(Stream.of(classes)
-                            .map(DiscoverySelectors::selectClass)
+                            .map(name -> name.contains("#")
+                                    ? DiscoverySelectors.selectMethod(name)
+                                    : DiscoverySelectors.selectClass(name))
                             .toList())
                     // The machine has no network.
                     .filters(TagFilter.excludeTags("downloads"))
@@ -62,6 +65,20 @@ class DebianKernelsTest {
             System.out.println(result.getStatus() + " " + test.getDisplayName());
             result.getThrowable().ifPresent(failure -> failure.printStackTrace(System.out));
         }
+    }
+
+    /** These settings belong to the whole host, and only the emulated one is the test's own. */
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void copiesAreExactWithDebiansDefaultSettings() {
+        var command = new ArrayList<>(List.of("sh", "-ec", """
+                sysctl -q fs.protected_regular=2 fs.protected_fifos=1 fs.protected_hardlinks=1 fs.protected_symlinks=1
+                exec "$@"
+                """, "sh"));
+        command.addAll(EmulatedMachine.java(Runner.class));
+        command.add("io.stackctl.node.volume.sync.SyncTest#everyCopyEqualsItsSourceAfterRandomChanges(long)");
+
+        assertThat(EmulatedMachine.LINUX_6_1.run(command)).anyMatch(line -> line.matches("passed ([1-9]\\d*) of \\1"));
     }
 
     @ParameterizedTest

@@ -46,6 +46,8 @@ public final class VolumeNodes {
     /** An agent has the commands on synced copies if it supports at least this log format. */
     private static final int SYNC_FORMAT = 9;
 
+    private static final int EXACT_SYNC_FORMAT = 10;
+
     private final Publisher publisher;
     private final AgentService agents;
     private final CommandBroker broker;
@@ -173,6 +175,17 @@ public final class VolumeNodes {
         return agents.session(node)
                 .filter(session -> session.maxLogFormat() >= DIRECT_TRANSFER_FORMAT)
                 .isPresent();
+    }
+
+    /** Two daemons of version 1.1.0 can corrupt a copy. A newer one prevents that from either end. */
+    void requireExactSync(NodeId from, NodeId to, AbortCheck abortCheck) throws StatusException, InterruptedException {
+        String source = VolumeReasons.name(publisher.state(), from);
+        String target = VolumeReasons.name(publisher.state(), to);
+        if (session(to, target, abortCheck).maxLogFormat() < EXACT_SYNC_FORMAT
+                && session(from, source, abortCheck).maxLogFormat() < EXACT_SYNC_FORMAT) {
+            throw new SyncImpossible("the daemons on nodes " + source + " and " + target
+                    + " are too old to copy a volume that is in use without the risk of corrupting it; upgrade them");
+        }
     }
 
     /** Empty if the node is not connected, or is too old to have synced copies. */

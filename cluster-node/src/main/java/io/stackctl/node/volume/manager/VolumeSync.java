@@ -72,6 +72,7 @@ final class VolumeSync {
     /** Returns when the target has the verified copy on disk under the ID {@code copy}. {@code expectedBytes} is 0 if unknown. */
     void run(String copy, SyncSend.Pass pass, long expectedBytes, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
+        nodes.requireExactSync(from, to, abortCheck);
         String token = UUID.randomUUID().toString();
         receive.setCopy(copy).setSender(nodes.peer(from, token));
         var send = SyncSend.newBuilder()

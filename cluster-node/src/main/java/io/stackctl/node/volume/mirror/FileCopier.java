@@ -1,16 +1,17 @@
 package io.stackctl.node.volume.mirror;
 
+import io.stackctl.node.volume.mirror.ContentChecksum.Content;
 import io.stackctl.node.volume.mirror.Libc.Function;
 import io.stackctl.node.volume.mirror.Libc.SystemCall;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /** Makes one file equal to another, and writes only the blocks that differ. */
 final class FileCopier {
     private static final int FICLONE = 0x40049409;
-    private static final int SEEK_DATA = 3;
-    private static final int SEEK_HOLE = 4;
     private static final int PUNCH_HOLE_KEEP_SIZE = 3;
     private static final int SYNC_WRITE_AND_WAIT = 7;
 
@@ -32,36 +33,41 @@ final class FileCopier {
         libc.call(Function.SYNC_FILE_RANGE, file.descriptor(), 0, 0, SYNC_WRITE_AND_WAIT);
     }
 
-    void copyContent(OpenFile source, long size, OpenFile target) throws IOException, InterruptedException {
+    /** Describes the bytes as they were read from the source; empty if the file was cloned, or has shrunk. */
+    Optional<Content> copyContent(OpenFile source, long size, OpenFile target)
+            throws IOException, InterruptedException {
         long oldSize = target.status().size();
         if (oldSize > size) {
             libc.call(Function.FTRUNCATE, target.descriptor(), size);
         }
         if (libc.attempt(Function.IOCTL, target.descriptor(), FICLONE, source.descriptor()) == 0) {
             progress.accept(size);
-            return;
+            return Optional.empty();
         }
+        var checksum = new ContentChecksum();
         for (long position = 0; position < size; ) {
-            long start = seek(source, position, SEEK_DATA, size);
+            long start = source.nextData(position, size);
             if (start > position && position < oldSize) {
                 erase(target, position, start);
             }
             if (start == size) {
                 libc.call(Function.FTRUNCATE, target.descriptor(), size);
-                return;
+                break;
             }
-            position = Math.max(start + 1, seek(source, start, SEEK_HOLE, size));
-            copyRange(source, target, start, position, oldSize);
+            long end = Math.max(start + 1, source.nextHole(start, size));
+            for (position = start; position < end; ) {
+                ByteBuffer block = source.read(position, end);
+                if (!block.hasRemaining()) {
+                    // The file has a new version, and is copied again.
+                    return Optional.empty();
+                }
+                int length = writeBlock(target, position, block.limit(), oldSize);
+                checksum.add(position, block.limit(length));
+                progress.accept(length);
+                position += length;
+            }
         }
-    }
-
-    private long seek(OpenFile file, long position, int kind, long size) {
-        long result = libc.attempt(Function.LSEEK, file.descriptor(), position, kind);
-        if (result >= position) {
-            return Math.min(result, size);
-        }
-        // Any other error means that the file system does not report holes.
-        return result == -Libc.ENXIO || kind == SEEK_HOLE ? size : position;
+        return Optional.of(checksum.finish(size));
     }
 
     private void erase(OpenFile file, long start, long end) throws IOException {
@@ -70,30 +76,14 @@ final class FileCopier {
         }
     }
 
-    private void copyRange(OpenFile source, OpenFile target, long start, long end, long oldSize)
-            throws IOException, InterruptedException {
-        Libc.Buffer block = libc.buffer;
-        for (long position = start; position < end; ) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-            long length = libc.call(
-                    Function.PREAD,
-                    source.descriptor(),
-                    block.address(),
-                    Math.min(end - position, Libc.BUFFER_BYTES),
-                    position);
-            if (length == 0) {
-                // The file has shrunk, so it has a new version and is copied again.
-                return;
-            }
-            boolean same = position < oldSize
-                    && libc.call(Function.PREAD, target.descriptor(), oldBlock.address(), length, position) == length
-                    && libc.equal(block, oldBlock, length);
-            position +=
-                    same ? length : libc.call(Function.PWRITE, target.descriptor(), block.address(), length, position);
-            progress.accept(length);
-        }
+    /** Returns how many bytes of the shared buffer the target now has. */
+    private int writeBlock(OpenFile target, long position, int length, long oldSize) throws IOException {
+        boolean same = position < oldSize
+                && libc.call(Function.PREAD, target.descriptor(), oldBlock.address(), length, position) == length
+                && libc.equal(libc.buffer, oldBlock, length);
+        return same
+                ? length
+                : (int) libc.call(Function.PWRITE, target.descriptor(), libc.buffer.address(), length, position);
     }
 
     /** Creates a symbolic link, device, pipe or socket. */

@@ -1,5 +1,6 @@
 package io.stackctl.node.volume.mirror;
 
+import io.stackctl.node.volume.mirror.ContentChecksum.Content;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -7,98 +8,97 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
- * Carries a mirror's knowledge of changes to a copy on another node, where rsync would miss a change that keeps a file's
- * size and mtime. A stamp file has pairs of 64-bit hashes, of a path and of its version. A path with the same stamp in
- * two files has the same content. A file that is not settled has no stamp.
+ * Carries a mirror's knowledge of its files to a copy on another node. A stamp file has pairs of a 64-bit key and value.
+ * The hash of a path is the key of the file's version, which a file that is not settled lacks. Its checksum and zero tail
+ * have derived keys, which version 1.1.0 neither writes nor looks up.
  */
-public final class FileStamps {
-    /** After a power loss, a file may have new data and its old ctime, so stamps are valid only within one process. */
+final class FileStamps implements AutoCloseable {
+    /** After a power loss, a file may have new data and its old ctime, so versions are valid only within one process. */
     private static final long PROCESS = UUID.randomUUID().getLeastSignificantBits();
 
-    /** An atime and an mtime, in seconds and nanoseconds, that no real file is expected to have. */
-    private static final long[] OUTDATED_TIMES = {54_321, 987_654_321, 54_321, 987_654_321};
+    // These extend the hash of a path, so they must differ from every byte of a name.
+    private static final long CHECKSUM = -1;
+    private static final long ZERO_TAIL = -2;
 
-    private FileStamps() {}
+    private final LongTable values = new LongTable();
 
-    private interface Visitor {
-        void visit(OpenFile directory, String name, long key, FileStatus status) throws IOException;
-    }
-
-    static void write(MirrorIndex index, Path mirror, Path file) throws IOException, InterruptedException {
-        try (var output = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
-            forEachFile(mirror, (_, _, key, _) -> {
-                OptionalLong version = index.settledVersion(key);
+    static void write(MirrorIndex index, Path mirror, Path stamps) throws IOException, InterruptedException {
+        try (var output = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(stamps)))) {
+            CopiedFile.forEach(mirror, file -> {
+                OptionalLong version = index.settledVersion(file.key());
                 if (version.isPresent()) {
-                    output.writeLong(key);
-                    output.writeLong(LongTable.hash(PROCESS, version.getAsLong()));
+                    write(output, file.key(), LongTable.hash(PROCESS, version.getAsLong()));
+                }
+                Content content = content(index, file);
+                write(output, LongTable.hash(file.key(), CHECKSUM), content.checksum());
+                if (content.zeroTail() > 0) {
+                    // One more than the offset, because 0 means absent.
+                    write(
+                            output,
+                            LongTable.hash(file.key(), ZERO_TAIL),
+                            file.status().size() - content.zeroTail() + 1);
                 }
             });
         }
     }
 
-    /** Changes the mtime of every file in {@code copy} that does not have the same stamp in both stamp files. */
-    public static void markOutdated(Path copy, Optional<Path> present, Path wanted)
-            throws IOException, InterruptedException {
-        try (var before = new LongTable();
-                var after = new LongTable()) {
-            if (present.isPresent()) {
-                read(present.get(), before);
-                read(wanted, after);
-            }
-            forEachFile(copy, (directory, name, key, status) -> {
-                if (before.get(key) == 0 || before.get(key) != after.get(key)) {
-                    markOutdated(directory, name, status);
-                }
-            });
-        }
+    private static void write(DataOutputStream output, long key, long value) throws IOException {
+        output.writeLong(key);
+        output.writeLong(value);
     }
 
-    private static void markOutdated(OpenFile directory, String name, FileStatus status) throws IOException {
-        if (status.links() > 1) {
-            // The names may no longer be one file, and a write in place would change them all. The last name keeps the
-            // data.
-            directory.delete(name, status);
-            return;
-        }
-        Libc libc = directory.libc();
-        libc.buffer.bytes().asLongBuffer().put(OUTDATED_TIMES);
-        libc.call(Libc.Function.UTIMENSAT, directory.descriptor(), libc.string(name), libc.buffer.address(), 0);
+    /** A reflink has the source's own blocks, which nothing has read yet. */
+    private static Content content(MirrorIndex index, CopiedFile file) throws IOException, InterruptedException {
+        Optional<Content> known = index.content(file.status());
+        Content content = known.isPresent() ? known.get() : file.readContent();
+        index.putContent(file.status(), content);
+        return content;
     }
 
-    private static void read(Path file, LongTable stamps) throws IOException {
-        try (var input = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-            for (long remaining = Files.size(file) / (2 * Long.BYTES); remaining > 0; remaining--) {
-                stamps.put(input.readLong(), input.readLong());
+    void load(Path stamps) throws IOException {
+        try (var input = new DataInputStream(new BufferedInputStream(Files.newInputStream(stamps)))) {
+            for (long remaining = Files.size(stamps) / (2 * Long.BYTES); remaining > 0; remaining--) {
+                values.put(input.readLong(), input.readLong());
             }
         }
     }
 
-    private static void forEachFile(Path directory, Visitor visitor) throws IOException, InterruptedException {
-        try (var libc = new Libc();
-                var root = OpenFile.root(libc, directory)) {
-            forEachFile(root, Mirror.ROOT_KEY, visitor);
-        }
+    boolean agreesWith(FileStamps other, CopiedFile file) {
+        long version = values.get(file.key());
+        return version != 0 && version == other.values.get(file.key()) && checksum(file) == other.checksum(file);
     }
 
-    private static void forEachFile(OpenFile directory, long directoryKey, Visitor visitor)
+    private long checksum(CopiedFile file) {
+        return values.get(LongTable.hash(file.key(), CHECKSUM));
+    }
+
+    /** Where the zeros at the end of the source's file begin; empty if it ends in another byte. */
+    OptionalLong zeroTailStart(CopiedFile file) {
+        long value = values.get(LongTable.hash(file.key(), ZERO_TAIL));
+        return value == 0 ? OptionalLong.empty() : OptionalLong.of(value - 1);
+    }
+
+    /** Reads the selected files, and returns the path of the first that differs from the source. */
+    Optional<String> findDifference(Path copy, Predicate<CopiedFile> selected)
             throws IOException, InterruptedException {
-        directory.forEachName(name -> {
-            long key = MirrorIndex.key(directoryKey, name);
-            FileStatus status = directory
-                    .status(name)
-                    .orElseThrow(() -> new CopyFailure("another process is deleting the local copy"));
-            if (status.isRegular()) {
-                visitor.visit(directory, name, key, status);
-            } else if (status.isDirectory()) {
-                try (var child = directory.subdirectory(name)) {
-                    forEachFile(child, key, visitor);
-                }
+        var found = new ArrayList<String>();
+        CopiedFile.forEach(copy, file -> {
+            if (found.isEmpty() && selected.test(file) && file.readContent().checksum() != checksum(file)) {
+                found.add(file.printablePath());
             }
         });
+        return found.stream().findFirst();
+    }
+
+    @Override
+    public void close() {
+        values.close();
     }
 }

@@ -52,6 +52,10 @@ record FileStatus(
         return (mode & TYPE_MASK) == 0120000;
     }
 
+    boolean isSticky() {
+        return (mode & 01000) != 0;
+    }
+
     int permissions() {
         return mode & ~TYPE_MASK;
     }

@@ -32,6 +32,9 @@ final class LongTable implements AutoCloseable {
     void put(long key, long value) {
         long position = position(key);
         if (pairs.getAtIndex(JAVA_LONG, position) == 0) {
+            if (value == 0) {
+                return;
+            }
             pairs.setAtIndex(JAVA_LONG, position, key | 1);
             usedSlots++;
         }

@@ -121,6 +121,11 @@ public final class Mirror implements AutoCloseable {
         FileStamps.write(index, copy, file);
     }
 
+    /** Makes the next update compare every block with the source. */
+    public void invalidate() {
+        index.clearVersions();
+    }
+
     public boolean isFinished() {
         return summary.isPresent();
     }
@@ -143,6 +148,7 @@ public final class Mirror implements AutoCloseable {
                 Optional<FileStatus> status = directory.status(name);
                 if (status.isPresent() && status.get().links() == 1) {
                     index.remove(Long.parseLong(name));
+                    index.removeContent(status.get());
                     directory.delete(name, status.get());
                 }
             });

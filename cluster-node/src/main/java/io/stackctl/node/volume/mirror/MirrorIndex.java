@@ -1,5 +1,7 @@
 package io.stackctl.node.volume.mirror;
 
+import io.stackctl.node.volume.mirror.ContentChecksum.Content;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -10,7 +12,9 @@ final class MirrorIndex implements AutoCloseable {
     /** The bit of a stored version that is set if the copy is settled. */
     private static final long SETTLED = 1;
 
-    private final LongTable versions = new LongTable();
+    private LongTable versions = new LongTable();
+    private final LongTable checksums = new LongTable();
+    private final LongTable zeroTails = new LongTable();
     private LongTable active = new LongTable();
 
     /** The key of a directory's entry. */
@@ -45,6 +49,28 @@ final class MirrorIndex implements AutoCloseable {
         return (versions.get(key) | SETTLED) == (original.version() | SETTLED);
     }
 
+    /** Makes the next pass compare every file with its original. */
+    void clearVersions() {
+        versions.close();
+        versions = new LongTable();
+    }
+
+    /** {@code copy} is the mirror's file, so that all its hard links share the entry. */
+    void putContent(FileStatus copy, Content content) {
+        checksums.put(copy.identity(), content.checksum());
+        zeroTails.put(copy.identity(), content.zeroTail());
+    }
+
+    void removeContent(FileStatus copy) {
+        checksums.remove(copy.identity());
+        zeroTails.remove(copy.identity());
+    }
+
+    Optional<Content> content(FileStatus copy) {
+        long checksum = checksums.get(copy.identity());
+        return checksum == 0 ? Optional.empty() : Optional.of(new Content(checksum, zeroTails.get(copy.identity())));
+    }
+
     void markActive(long directory) {
         active.put(directory, 1);
     }
@@ -61,6 +87,8 @@ final class MirrorIndex implements AutoCloseable {
     @Override
     public void close() {
         versions.close();
+        checksums.close();
+        zeroTails.close();
         active.close();
     }
 }

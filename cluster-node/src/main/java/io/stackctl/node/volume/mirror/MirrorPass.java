@@ -207,7 +207,9 @@ final class MirrorPass {
             if (settled) {
                 copier.flush(source);
             }
-            copier.copyContent(source, status.size(), copy);
+            FileStatus copied = copy.status();
+            index.removeContent(copied);
+            copier.copyContent(source, status.size(), copy).ifPresent(content -> index.putContent(copied, content));
             copier.copyMetadata(source, status, copy);
         }
     }
@@ -267,6 +269,9 @@ final class MirrorPass {
             try (var child = directory.subdirectory(name)) {
                 child.forEachName(entry -> delete(child, entry, MirrorIndex.key(key, entry)));
             }
+        }
+        if (isPlainFile(status.get())) {
+            index.removeContent(status.get());
         }
         directory.delete(name, status.get());
     }

@@ -3,6 +3,7 @@ package io.stackctl.node.volume.mirror;
 import io.stackctl.node.volume.mirror.Libc.Function;
 import io.stackctl.node.volume.mirror.Libc.SystemCall;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,8 @@ record OpenFile(Libc libc, long descriptor) implements AutoCloseable {
     private static final int O_CLOEXEC = 02000000;
     private static final int O_PATH = 010000000;
     private static final int O_NOFOLLOW = System.getProperty("os.arch", "").equals("aarch64") ? 0100000 : 0400000;
+    private static final int SEEK_DATA = 3;
+    private static final int SEEK_HOLE = 4;
     private static final int DIRENT_LENGTH = 16;
     private static final int DIRENT_NAME = 19;
 
@@ -58,8 +61,41 @@ record OpenFile(Libc libc, long descriptor) implements AutoCloseable {
         return open(libc, descriptor, name, O_NOFOLLOW);
     }
 
+    /** Only for the regular files of a copy. */
+    OpenFile openForReading(String name) throws IOException {
+        return open(libc, descriptor, name, O_NOFOLLOW);
+    }
+
+    /** With fs.protected_regular, even root may not use O_CREAT on another user's file in a sticky directory. */
     OpenFile openOrCreate(String name) throws IOException {
-        return open(libc, descriptor, name, O_RDWR | O_CREAT | O_NOFOLLOW);
+        return open(libc, descriptor, name, O_RDWR | O_NOFOLLOW | (status(name).isEmpty() ? O_CREAT : 0));
+    }
+
+    /** Reads into the shared buffer, at most up to {@code end}. The result is empty at the end of the file. */
+    ByteBuffer read(long position, long end) throws IOException, InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        long wanted = Math.min(end - position, Libc.BUFFER_BYTES);
+        long length = libc.call(Function.PREAD, descriptor, libc.buffer.address(), wanted, position);
+        return libc.buffer.bytes().slice(0, (int) length);
+    }
+
+    long nextData(long position, long size) {
+        return seek(position, SEEK_DATA, size);
+    }
+
+    long nextHole(long position, long size) {
+        return seek(position, SEEK_HOLE, size);
+    }
+
+    private long seek(long position, int kind, long size) {
+        long result = libc.attempt(Function.LSEEK, descriptor, position, kind);
+        if (result >= position) {
+            return Math.min(result, size);
+        }
+        // Any other error means that the file system does not report holes.
+        return result == -Libc.ENXIO || kind == SEEK_HOLE ? size : position;
     }
 
     /** A path that resolves to this very file, even if it is a symbolic link. */

@@ -63,7 +63,7 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
         String keptName =
                 name + VolumeLines.REPLACED_INFIX + TIMESTAMP.format(Instant.ofEpochMilli(seal.getSealedAtMillis()));
         Path location = locate(copy, List.of(name, keptName)).orElseThrow(() -> unusable(name, "missing"));
-        if (!MirrorSummary.read(location).digest().equals(seal.getOffer().getTree())) {
+        if (!MirrorSummary.read(location).digest().equals(seal.getOffer().getTree()) || copy.hasChangedBytes()) {
             throw unusable(name, "damaged");
         }
         return new Member(name, keptName, copy, seal.getOffer(), location);

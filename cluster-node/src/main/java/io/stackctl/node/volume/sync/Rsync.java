@@ -1,10 +1,8 @@
 package io.stackctl.node.volume.sync;
 
 import com.google.protobuf.ByteString;
-import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.volume.mirror.CopyFailure;
-import io.stackctl.wire.proto.SyncOffer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,6 +45,10 @@ final class Rsync {
     /** The sender keeps a file's block checksums in memory. */
     private static final long BLOCKS_PER_FILE = 1 << 19;
 
+    private interface EndOfOutput {
+        void run() throws IOException, InterruptedException;
+    }
+
     private Rsync() {}
 
     static void requireInstalled() throws CopyFailure, InterruptedException {
@@ -63,21 +65,25 @@ final class Rsync {
         }
     }
 
-    static void send(Path directory, SyncTunnel tunnel) throws IOException, InterruptedException {
+    /** Runs {@code onSent} when rsync has finished, and then waits for the target to accept the files. */
+    static void send(Path directory, SyncTunnel tunnel, Runnable onSent) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of("rsync", "--server", "--sender", CLIENT_CAPABILITIES));
         command.addAll(COMMON_OPTIONS);
         command.addAll(List.of(".", "./"));
-        run(command, directory, tunnel, true);
+        run(command, directory, tunnel, () -> {
+            onSent.run();
+            tunnel.send(SyncTunnel.END_OF_SECTION);
+        });
     }
 
     /** Leaves the section open, for the caller to end once it has accepted the files. */
-    static void receive(Path directory, SyncOffer offer, SyncTunnel tunnel) throws IOException, InterruptedException {
-        long blockBytes = Math.clamp(
-                Long.highestOneBit(offer.getLargestFile() / BLOCKS_PER_FILE), MIN_BLOCK_BYTES, MAX_BLOCK_BYTES);
+    static void receive(Path directory, long largestFile, boolean sparse, SyncTunnel tunnel)
+            throws IOException, InterruptedException {
+        long blockBytes =
+                Math.clamp(Long.highestOneBit(largestFile / BLOCKS_PER_FILE), MIN_BLOCK_BYTES, MAX_BLOCK_BYTES);
         var command = new ArrayList<>(List.of("sh", "-c", CLIENT, "rsync"));
         command.addAll(COMMON_OPTIONS);
-        // Before 3.3, this option keeps the old bytes where an existing file should end in zeros.
-        if (offer.getSparse() && new VolumeDirectory(directory).isEmpty()) {
+        if (sparse) {
             command.add("--sparse");
         }
         command.addAll(List.of(
@@ -91,10 +97,10 @@ final class Rsync {
                 "--rsh=" + REMOTE_SHELL,
                 "source:./",
                 "./"));
-        run(command, directory, tunnel, false);
+        run(command, directory, tunnel, () -> {});
     }
 
-    private static void run(List<String> command, Path directory, SyncTunnel tunnel, boolean endsFirst)
+    private static void run(List<String> command, Path directory, SyncTunnel tunnel, EndOfOutput endOfOutput)
             throws IOException, InterruptedException {
         try (var pumps = Executors.newThreadPerTaskExecutor(
                         Thread.ofPlatform().daemon().name("rsync").factory());
@@ -107,9 +113,7 @@ final class Rsync {
                 });
                 var _ = ended.submit(() -> {
                     tunnel.sendAll(rsync.output());
-                    if (endsFirst) {
-                        tunnel.send(SyncTunnel.END_OF_SECTION);
-                    }
+                    endOfOutput.run();
                     requireSuccess(rsync.await());
                     return true;
                 });

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The sending end of a sync. Rsync reads only mirrors, which no container can change while it runs. */
 public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVolumes used, MirrorCache cache) {
@@ -136,7 +137,8 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
                 .setTree(summary.digest())
                 .setDiskBytes(summary.diskBytes())
                 .setLargestFile(summary.largestFile())
-                .setSparse(summary.sparse())
+                .setHoles(summary.sparse())
+                .setChecksums(true)
                 .setEmpty(new VolumeDirectory(mirror.directory()).isEmpty())
                 .setIdentity(Mirror.lastingIdentity(SyncStore.plainDirectory(volume.get())))
                 .build();
@@ -151,6 +153,15 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
             tunnel.sendAll(input);
         }
         tunnel.send(SyncTunnel.END_OF_SECTION);
-        Rsync.send(mirror.directory(), tunnel);
+        var unconfirmed = new AtomicBoolean();
+        try {
+            Rsync.send(mirror.directory(), tunnel, () -> unconfirmed.set(true));
+            unconfirmed.set(false);
+        } finally {
+            if (unconfirmed.get()) {
+                // The target may have found a difference that stems from the mirror.
+                mirror.invalidate();
+            }
+        }
     }
 }

@@ -2,13 +2,15 @@ package io.stackctl.node.volume.sync;
 
 import com.google.protobuf.ByteString;
 import io.stackctl.node.agent.volume.FileSystemCalls;
+import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.io.DiskUsage;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.files.TreeDigest;
+import io.stackctl.node.volume.mirror.CopyBaseline;
 import io.stackctl.node.volume.mirror.CopyFailure;
-import io.stackctl.node.volume.mirror.FileStamps;
+import io.stackctl.node.volume.mirror.CopyUpdate;
 import io.stackctl.node.volume.mirror.MirrorCache;
 import io.stackctl.node.volume.mirror.MirrorSummary;
 import io.stackctl.text.ByteSizes;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,11 +109,13 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
         long growth = Math.max(0, offer.getDiskBytes() - diskBytes(spare));
         cache.makeRoom(growth);
         requireSpace(name, growth);
-        Optional<Path> presentStamps = spare.isComplete() ? Optional.of(spare.stamps()) : Optional.empty();
+        Optional<CopyBaseline> baseline = spare.baseline();
         spare.unseal();
-        if (Files.notExists(spare.data()) && kept.isPresent() && kept.get().isComplete()) {
+        boolean seeded =
+                Files.notExists(spare.data()) && kept.isPresent() && kept.get().isComplete();
+        if (seeded) {
             copyLocally(kept.get(), spare);
-            presentStamps = Optional.of(kept.get().stamps());
+            baseline = kept.get().baseline().map(known -> new CopyBaseline(known.stamps(), Instant.MAX));
         }
         Files.createDirectories(spare.data());
         Path stamps = spare.directory().resolve("stamps.new");
@@ -119,9 +124,24 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
                 part.writeTo(output);
             }
         }
-        FileStamps.markOutdated(spare.data(), presentStamps, stamps);
-        Files.move(stamps, spare.stamps(), StandardCopyOption.ATOMIC_MOVE);
-        Rsync.receive(spare.data(), offer, tunnel);
+        boolean sparse = createsHoles(offer, spare);
+        try (var update = new CopyUpdate(spare.data())) {
+            update.prepare(baseline, stamps, sparse);
+            Files.move(stamps, spare.stamps(), StandardCopyOption.ATOMIC_MOVE);
+            Rsync.receive(spare.data(), offer.getLargestFile(), sparse, tunnel);
+            Optional<String> different = offer.getChecksums() ? update.findDifference(seeded) : Optional.empty();
+            if (different.isPresent()) {
+                // Without a seal, the next attempt compares all files.
+                throw new CopyFailure(
+                        "file " + different.get() + " in the copy of volume " + name
+                                + " differs from the original, so the copy is not used; if this repeats, check the disks and memory of both nodes");
+            }
+        }
+    }
+
+    /** Only if needed, because preallocated files get holes too. Version 1.1.0 does not send the zero tails that an update needs. */
+    private static boolean createsHoles(SyncOffer offer, SyncedCopy spare) throws IOException {
+        return offer.getHoles() || (offer.getSparse() && new VolumeDirectory(spare.data()).isEmpty());
     }
 
     private static long diskBytes(SyncedCopy copy) throws IOException, InterruptedException {

@@ -1,6 +1,7 @@
 package io.stackctl.node.volume.sync;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.stackctl.node.volume.mirror.CopyBaseline;
 import io.stackctl.wire.proto.SyncOffer;
 import io.stackctl.wire.proto.SyncSeal;
 import java.io.IOException;
@@ -50,6 +51,23 @@ record SyncedCopy(Path directory) {
         return isAt(data()) && Files.exists(stamps());
     }
 
+    /** Empty if all files must be compared with the source. */
+    Optional<CopyBaseline> baseline() throws IOException {
+        if (!isComplete() || seal().filter(SyncSeal::getExact).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new CopyBaseline(stamps(), Files.getLastModifiedTime(sealFile()).toInstant()));
+    }
+
+    /** Reads only the files that were touched after the copy was sealed. */
+    boolean hasChangedBytes() throws IOException, InterruptedException {
+        Optional<CopyBaseline> baseline = baseline();
+        return baseline.isPresent()
+                && seal().orElseThrow().getOffer().getChecksums()
+                && baseline.get().findDamage(data()).isPresent();
+    }
+
     /** Must precede any change to the data. */
     void unseal() throws IOException {
         Files.deleteIfExists(sealFile());
@@ -61,6 +79,7 @@ record SyncedCopy(Path directory) {
         var seal = SyncSeal.newBuilder()
                 .setCopy(id)
                 .setOffer(offer)
+                .setExact(true)
                 .setInode(inode(data()))
                 .setSealedAtMillis(Instant.now().toEpochMilli());
         Path written = Files.write(directory.resolve("seal.new"), seal.build().toByteArray());

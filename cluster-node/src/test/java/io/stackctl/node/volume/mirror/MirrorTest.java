@@ -100,7 +100,10 @@ class MirrorTest {
         update(Mode.PAUSED);
         mirror.writeStamps(root.resolve("after"));
 
-        FileStamps.markOutdated(root.resolve("remote"), Optional.of(root.resolve("before")), root.resolve("after"));
+        try (var update = new CopyUpdate(root.resolve("remote"))) {
+            update.prepare(
+                    Optional.of(new CopyBaseline(root.resolve("before"), Instant.MAX)), root.resolve("after"), false);
+        }
 
         var original = Files.getLastModifiedTime(root.resolve("live/d/same"));
         assertThat(List.of("same", "edited", "unsettled"))

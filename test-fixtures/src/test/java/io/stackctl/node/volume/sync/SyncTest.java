@@ -8,9 +8,11 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.e2e.DirectoryVolumes;
 import io.stackctl.e2e.InterceptedVolumes;
+import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.Privileges;
 import io.stackctl.fixtures.node.FakeRuntime;
+import io.stackctl.fixtures.node.RandomFiles;
 import io.stackctl.node.agent.volume.FileSystemCalls;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.docker.Owner;
@@ -19,15 +21,20 @@ import io.stackctl.node.volume.mirror.MirrorCache;
 import io.stackctl.wire.proto.SyncInstall;
 import io.stackctl.wire.proto.SyncOffer;
 import io.stackctl.wire.proto.SyncReceive;
+import io.stackctl.wire.proto.SyncSeal;
 import io.stackctl.wire.proto.SyncSend;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorCompletionService;
@@ -36,11 +43,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both ends of a sync, and the installation of its copy, with real rsync. */
 class SyncTest {
@@ -53,6 +65,7 @@ class SyncTest {
     private final SyncStore store;
     private final MirrorCache cache = new MirrorCache();
     private final AtomicLong sentBytes = new AtomicLong();
+    private SyncSend.Pass pass = SyncSend.Pass.CONSISTENT;
     private Link link = message -> message;
 
     /** What happens to the source's messages. */
@@ -143,14 +156,142 @@ class SyncTest {
                 .isEqualTo(-1);
     }
 
-    @Test
-    void aTailThatBecomesZeroIsCopiedBesideASparseFile() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTailThatBecomesZeroIsCopiedBesideASparseFile(boolean fromPreviousRelease) throws Exception {
         shell(source, "truncate -s 1M sparse; printf AAAAAAAA >table");
         sync("1", "");
         shell(source, "truncate -s 1 table; truncate -s 8 table");
+        if (fromPreviousRelease) {
+            editFirstOffer(offer -> offer.clearChecksums().clearHoles().setSparse(true));
+        }
         sync("2", "1");
 
         assertThat(stored("data", "2").resolve("table")).hasBinaryContent(new byte[] {'A', 0, 0, 0, 0, 0, 0, 0});
+    }
+
+    static LongStream seeds() {
+        return LongStream.range(0, Long.getLong("copies.seeds", 4));
+    }
+
+    /** Standby copies, then a promotion or a move. Uses the rsync on the PATH. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void everyCopyEqualsItsSourceAfterRandomChanges(long seed) throws Exception {
+        source.remove("logs");
+        var files = new RandomFiles(data(source), seed);
+        for (int round = 1; round <= 6; round++) {
+            if (seed % 2 == 1 && round > 4) {
+                pass = round == 5 ? SyncSend.Pass.PRELIMINARY : SyncSend.Pass.FINAL;
+            }
+            files.mutate(round % 2 == 1 ? 20 : 3);
+            if (seed % 16 == 3 && round == 3) {
+                awaitSettledFiles();
+            }
+            sync("" + round, "" + (pass == SyncSend.Pass.FINAL ? 4 : round - 1));
+            assertThat(RandomFiles.describe(stored("data", "" + round))).isEqualTo(RandomFiles.describe(data(source)));
+        }
+        install("6");
+
+        assertThat(RandomFiles.describe(data(target))).isEqualTo(RandomFiles.describe(data(source)));
+    }
+
+    @Test
+    void aSparseFileThatAppearsLaterKeepsItsHoles() throws Exception {
+        sync("1", "");
+        shell(source, "truncate -s 16M sparse; echo end >>sparse");
+        sync("2", "1");
+        install("2");
+
+        assertThat(Long.parseLong(shell(target, "stat -c %b sparse").getFirst()))
+                .isLessThan(1000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CONSISTENT", "PRELIMINARY", "FINAL"})
+    void aWrongByteBehindRsyncIsFoundAndThenRepaired(SyncSend.Pass kind) throws Exception {
+        sync("1", "");
+        write(source, "two");
+        pass = kind;
+        plantAtEndOfSection(2, store.spare("data", "1").data().resolve("rows"));
+
+        assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("file rows in the copy of volume data differs");
+        assertThat(store.find("data", "2")).isEmpty();
+        assertThat(stored("data", "1").resolve("rows")).hasContent("one");
+
+        sync("2", "1");
+        install("2");
+        assertRows("two");
+    }
+
+    @Test
+    void aWrongByteInTheMirrorOrInTheSeedOfACopyIsFoundAndThenRepaired() throws Exception {
+        awaitSettledFiles();
+        sync("1", "");
+        plant(stored("data", "1").resolve("rows"));
+        assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("file rows");
+        sync("2", "1");
+
+        write(source, "two");
+        plantAtEndOfSection(
+                1,
+                Path.of(shell(source, "find \"$PWD/../../..\" -path '*/data/rows'")
+                        .getFirst()));
+        assertThatThrownBy(() -> sync("3", "2")).hasMessageContaining("file rows");
+        sync("3", "2");
+        install("3");
+        assertRows("two");
+    }
+
+    @Test
+    void aByteThatChangedAfterTheCopyKeepsItFromBeingInstalled() throws Exception {
+        sync("1", "");
+        plant(stored("logs", "1").resolve("rows"));
+
+        assertThatThrownBy(() -> install("1")).hasMessageContaining("logs is damaged");
+        assertThat(target.list()).isEmpty();
+    }
+
+    @Test
+    void unchangedFilesAreReadAgainOnlyIfThePreviousReleaseWroteThem() throws Exception {
+        Assumptions.assumeTrue(
+                Set.of("ext4", "xfs", "btrfs")
+                        .contains(Files.getFileStore(data(source)).type()),
+                "requires ext4, XFS or btrfs");
+        awaitSettledFiles();
+        sync("1", "");
+        Path rows = stored("data", "1").resolve("rows");
+        Path seal = stored("data", "1").resolveSibling("seal");
+        var afterTheDamage = FileTime.from(Instant.now().plusSeconds(3600));
+        plant(rows);
+        Files.setLastModifiedTime(seal, afterTheDamage);
+        sync("2", "");
+        assertThat(stored("data", "2").resolve("rows")).hasContent("Xne");
+
+        Files.write(
+                seal,
+                SyncSeal.parseFrom(Files.readAllBytes(seal)).toBuilder()
+                        .clearExact()
+                        .build()
+                        .toByteArray());
+        Files.setLastModifiedTime(seal, afterTheDamage);
+        sync("3", "2");
+        assertThat(store.find("data", "2").orElseThrow().isComplete()).isTrue();
+        sync("4", "3");
+
+        assertThat(stored("data", "3").resolve("rows")).hasContent("one");
+        assertThat(stored("data", "4").resolve("rows")).hasContent("one");
+    }
+
+    @Test
+    void noOfferMakesThePreviousReleaseCreateHoles() throws Exception {
+        shell(source, "truncate -s 1M sparse");
+        editFirstOffer(offer -> {
+            assertThat(offer.getHoles()).isTrue();
+            assertThat(offer.getSparse()).isFalse();
+            return offer;
+        });
+        sync("1", "");
     }
 
     /** The link breaks inside each volume's offer, stamps and file data, and just before the end of its rsync. */
@@ -325,6 +466,32 @@ class SyncTest {
         assertRows("one");
     }
 
+    /** A mirror compares a file again until its last change is two seconds old. */
+    private static void awaitSettledFiles() {
+        Instant settled = Instant.now().plusMillis(2100);
+        Await.until(
+                "the files have settled",
+                Duration.ofMinutes(1),
+                () -> Instant.now().isAfter(settled));
+    }
+
+    /** The first section has the stamps, and the second has rsync's output. */
+    private void plantAtEndOfSection(int section, Path file) {
+        var ended = new AtomicInteger();
+        link = message -> {
+            if (message.isEmpty() && ended.incrementAndGet() == section) {
+                plant(file);
+            }
+            return message;
+        };
+    }
+
+    private static void plant(Path file) throws IOException {
+        FileTime mtime = Files.getLastModifiedTime(file);
+        Files.writeString(file, "X", StandardOpenOption.WRITE);
+        Files.setLastModifiedTime(file, mtime);
+    }
+
     private void editFirstOffer(UnaryOperator<SyncOffer.Builder> edit) {
         var edited = new AtomicBoolean();
         link = message -> edited.getAndSet(true)
@@ -354,7 +521,7 @@ class SyncTest {
             var ended = new ExecutorCompletionService<Boolean>(threads);
             var _ = ended.submit(() -> {
                 new SyncSource(new FakeRuntime(OWNER), source, used, cache)
-                        .send(GROUP, SyncSend.Pass.CONSISTENT, new Pipe(back, forward, counting));
+                        .send(GROUP, pass, new Pipe(back, forward, counting));
                 return true;
             });
             var _ = ended.submit(() -> {
