@@ -3,6 +3,7 @@ package io.stackctl.architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -184,6 +185,18 @@ class DirectionTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.stackctl.cli.commands..")
+                .check(Modules.CLASSES);
+    }
+
+    @Test
+    void onlyVolumeDataAcceptsAWorkerAsAServer() {
+        methods()
+                .that()
+                .haveName("dialForVolumeData")
+                .should()
+                .onlyBeCalled()
+                .byClassesThat()
+                .haveSimpleName("DirectTransfers")
                 .check(Modules.CLASSES);
     }
 

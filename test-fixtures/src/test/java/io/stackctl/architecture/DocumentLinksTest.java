@@ -45,6 +45,27 @@ class DocumentLinksTest {
     }
 
     @Test
+    void theListOfFallbacksNamesExistingTests() throws IOException {
+        List<Path> sources = SourceTree.files("java");
+        String page = Files.readString(ROOT.resolve("docs/checklists/fallback.md"));
+        var tests =
+                Pattern.compile("`(\\w+Test)#(\\w+)`").matcher(page).results().toList();
+
+        assertThat(tests).isNotEmpty();
+        for (var test : tests) {
+            var code = new StringBuilder();
+            for (Path source : sources) {
+                if (source.endsWith(test.group(1) + ".java")) {
+                    code.append(Files.readString(source));
+                }
+            }
+            assertThat(code.indexOf("void " + test.group(2) + "("))
+                    .as("position of %s", test.group())
+                    .isNotNegative();
+        }
+    }
+
+    @Test
     void missingFilesAndHeadingsAreReported(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("other.md"), "# The `x-lease` key\n## Twice\n## Twice\n");
         var page = Files.writeString(directory.resolve("page.md"), """

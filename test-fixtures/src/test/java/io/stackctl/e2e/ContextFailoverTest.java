@@ -104,6 +104,10 @@ class ContextFailoverTest {
 
     @Test
     void aRunningCommandAndLaterOnesLeaveASilentHost() throws Exception {
+        Await.until("the context's own host is used while it responds", LocalDaemon.LIMIT, () -> {
+            expireFallback();
+            return !hosts.good("node ls -q").err().contains("unavailable");
+        });
         var target = new ClusterTarget(
                 GlobalOptions.parseHosts("ssh://a,ssh://b"),
                 Optional.empty(),

@@ -254,6 +254,25 @@ class MembershipTest {
     }
 
     @Test
+    void anExternalAuthoritySignsEvenIfTheClusterHasTheRootKey() throws Exception {
+        try (var authority = new SigningServer();
+                var manager = daemon("m");
+                var worker = daemon("w")) {
+            Path certificate = Files.writeString(root.resolve("root.pem"), authority.root());
+            Path key = Files.writeString(root.resolve("root.key"), authority.rootKey());
+            manager.init(
+                    "--ca-cert",
+                    certificate.toString(),
+                    "--ca-key",
+                    key.toString(),
+                    "--external-ca",
+                    "protocol=cfssl,url=" + authority.url());
+            worker.join(manager, "worker");
+            assertThat(authority.signed()).isGreaterThanOrEqualTo(2);
+        }
+    }
+
+    @Test
     void aRotationThatIsRequestedOverTheNetworkReportsItsEndAndTheContextContinues() {
         try (var manager = daemon("m")) {
             manager.init();

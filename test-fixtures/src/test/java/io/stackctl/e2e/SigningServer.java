@@ -23,7 +23,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An external CA that alone holds the root key. It speaks the cfssl protocol and signs every request. */
+/** An external CA that speaks the cfssl protocol and signs every request. */
 final class SigningServer implements AutoCloseable {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final String HOST = "localhost";
@@ -84,6 +84,13 @@ final class SigningServer implements AutoCloseable {
 
     String root() {
         return authority.trust(Trust.CERTIFICATE_LIFE).root();
+    }
+
+    String rootKey() {
+        byte[] key =
+                authority.trust(Trust.CERTIFICATE_LIFE).rootKey().orElseThrow().toArray();
+        return "-----BEGIN PRIVATE KEY-----\n"
+                + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(key) + "\n-----END PRIVATE KEY-----\n";
     }
 
     String url() {

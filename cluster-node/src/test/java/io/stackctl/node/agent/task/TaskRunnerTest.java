@@ -23,10 +23,13 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Naming;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Restart;
+import io.stackctl.spec.project.SourceLabel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -463,5 +466,18 @@ class TaskRunnerTest {
         bench.follow(nodeState(1).with(task("t1")));
 
         assertThat(bench.await("t1", Phase.REJECTED).error().orElseThrow()).contains(error, "nocopy: true");
+    }
+
+    @Test
+    void aCurrentEngineMountsTheSubpathOfAProjectVolumeItself() throws RuntimeFailure {
+        bench.follow(nodeState(1).with(task("t1")));
+        bench.await("t1", Phase.RUNNING);
+        var labels = new TreeMap<>(Map.of(SourceLabel.LABEL, "data"));
+        var mount = new MountSpec.Volume(
+                Optional.of("data"), "/logs", false, true, Optional.of("logs"), labels, Optional.empty());
+        var container = bench.engine.orderOf("t1").withMounts(List.of(mount));
+
+        assertThat(ProjectVolumes.withSubpaths(bench.context(), container).mounts())
+                .containsExactly(mount);
     }
 }

@@ -7,6 +7,7 @@ import io.stackctl.cli.client.ListedProblems;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.commands.doctor.ProblemFindings;
+import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.WebhookReceiver;
@@ -299,6 +300,16 @@ class DashboardViewsTest {
         assertThat(connection.getResponseCode()).isEqualTo(502);
         assertThat(connection.getErrorStream()).asString(StandardCharsets.UTF_8).contains("none");
         assertThat(open("service?service=none").getResponseCode()).isEqualTo(404);
+    }
+
+    /** The dashboard would hide a failure of this call by polling. */
+    @Test
+    void theManagerReportsANewRevision() throws Exception {
+        try (var client = ClusterClient.over(dashboard.cluster().channel())) {
+            Revision known = client.revisions().await(Revision.ZERO);
+            dashboard.deploy("shop", "{services: {db: {image: 'app:1', deploy: {update_config: {monitor: 1ms}}}}}");
+            assertThat(client.revisions().await(known)).isGreaterThan(known);
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.stackctl.fixtures.lab.Namespaces;
 import io.stackctl.spec.Ipv4Address;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +73,20 @@ class KernelEntriesTest {
                     .run("", words.subList(1, words.size()).toArray(String[]::new));
 
             assertThat(entries.existIn(KernelEntries.read(ip, fdb))).isFalse();
+        }
+    }
+
+    @Test
+    void theRealNftTakesSmallChangesInItsRunningProcess() throws IOException {
+        try (var host = Namespaces.open(List.of(), DEVICES, directory.resolve("log"))) {
+            var nft = new ArrayList<>(host.entrance());
+            nft.add(Commands.path("nft", "nftables"));
+            var changes = new RulesetChanges(nft, Duration.ofSeconds(30), Duration.ofSeconds(1));
+            String change = "add table ip small";
+
+            assertThat(changes.canApply(change)).isTrue();
+            assertThat(changes.apply(change)).isEmpty();
+            assertThat(HostProgram.of(nft).list("list", "tables")).contains("table ip small");
         }
     }
 }
