@@ -1,5 +1,6 @@
 package io.stackctl.backup;
 
+import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
@@ -12,6 +13,7 @@ import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -126,7 +128,29 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                         })
                         .toList()));
         changes.addAll(clearLostSlots(saved, lost));
+        saved.backupStatuses()
+                .forEach(status -> withLaterBackup(status, snapshots)
+                        .map(Change.PutBackupStatus::new)
+                        .ifPresent(changes::add));
         return new RecoveryPlan(changes, warnings);
+    }
+
+    /** A saved state records neither its own backup nor the later ones of its volumes. */
+    private static Optional<BackupStatus> withLaterBackup(BackupStatus status, List<BackupSnapshot> snapshots) {
+        return snapshots.stream()
+                .filter(snapshot -> snapshot.repository().equals(status.repository())
+                        && snapshot.subjects().contains(status.subject()))
+                .map(BackupSnapshot::time)
+                .max(Comparator.naturalOrder())
+                .filter(time -> status.lastSuccess().stream().allMatch(time::isAfter))
+                .map(time -> new BackupStatus(
+                        status.repository(),
+                        status.subject(),
+                        status.stack(),
+                        status.schedule(),
+                        status.due(),
+                        Optional.of(time),
+                        status.failure().filter(failure -> failure.at().isAfter(time))));
     }
 
     /** Records the copies on the remaining nodes, so that no restore stops their tasks or overwrites them. */

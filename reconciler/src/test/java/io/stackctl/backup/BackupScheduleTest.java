@@ -369,6 +369,20 @@ class BackupScheduleTest {
     }
 
     @Test
+    void aRecoveryRecordsTheBackupsThatTheSavedStateLacks() {
+        repository("offsite", Optional.of("schedule=@hourly"));
+        deploy(Map.of());
+        assertThat(due(30)).isNotEmpty();
+        var newest = snapshot(20);
+        var recovery = RecoveryPlan.of(state, _ -> true, List.of(snapshot(10), newest), 1);
+        assertThat(state.with(recovery.changes())
+                        .backupStatuses()
+                        .get(BackupStatus.key("offsite", newest.subjects().getFirst()))
+                        .flatMap(BackupStatus::lastSuccess))
+                .contains(newest.time());
+    }
+
+    @Test
     void aRecoveryNamesAHostPathThatWasNeverBackedUp() {
         apply(List.of(new Change.PutNode(Deploys.node(NODE.value()))));
         repository("offsite", Optional.of("schedule=@daily"));
