@@ -410,6 +410,16 @@ class BackupCommandsTest {
     }
 
     @Test
+    void aClusterRestoreCountsTheVolumesThatWait() {
+        backups.overview.addRestoresBuilder().setVolume("demo_data");
+        backups.overview.addRestoresBuilder().setVolume("demo_files").setError("disk full");
+
+        var run = CommandRun.reading(cluster, FakeDisaster.PASSPHRASE, (RESTORE + " --timeout 100ms").split(" ", -1));
+
+        assertThat(run.err()).contains("left to restore: 2 (1 waiting)");
+    }
+
+    @Test
     void aServiceWhoseVolumeHasNoBackupFailsTheClusterRestore() {
         backups.overview.addRestoresBuilder().setVolume("demo_data").setNoBackup(true);
         cluster.services.add(Samples.service("db")

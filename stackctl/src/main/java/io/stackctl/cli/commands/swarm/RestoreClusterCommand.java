@@ -253,7 +253,9 @@ public final class RestoreClusterCommand implements Callable<Integer> {
             RemovedManagersNotice.printNotice(context, restored.removedManagers());
         } else if (!restored.removedManagers().isEmpty()) {
             // After a test restore, these nodes still run the original cluster, so they must not be told to leave it.
-            context.printNotice("Not part of the restored cluster: " + String.join(", ", restored.removedManagers()));
+            context.printNotice(
+                    "The manager is a new node, even if it has a former node's name. Former nodes that the restored cluster does not keep: "
+                            + String.join(", ", restored.removedManagers()));
         }
         restored.sources().forEach(source -> context.printNotice("Restoring " + source));
         restored.warnings().forEach(warning -> context.printNotice("warning: " + warning));

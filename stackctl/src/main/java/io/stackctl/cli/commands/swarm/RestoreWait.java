@@ -98,7 +98,7 @@ final class RestoreWait {
         return Optional.empty();
     }
 
-    /** One line for each cause of a wait, and one for all restores in progress. */
+    /** One line for each cause of a wait, and one for all unfinished restores. */
     private static List<String> summarize(List<BackupOverview.Restore> restores) {
         var byCause = new TreeMap<String, List<BackupOverview.Restore>>();
         restores.stream()
@@ -111,7 +111,9 @@ final class RestoreWait {
         }
         long running = restores.stream().filter(restore -> !restore.stalled()).count();
         if (running > 0) {
-            lines.add("volume copies left to restore: " + running);
+            long waiting = restores.size() - running;
+            lines.add("volume copies left to restore: " + restores.size()
+                    + (waiting > 0 ? " (" + waiting + " waiting)" : ""));
         }
         return lines;
     }
