@@ -99,7 +99,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
         requireUnused(name, writers, remedy);
         var checksum = new ArchiveChecksum();
         var sender = command.hasReceiver() ? direct.connect(command.getReceiver()) : Optional.<VolumeSender>empty();
-        try (var archive = new ArchiveReader(directory)) {
+        try (var archive = new ArchiveReader(directory, command.getLive())) {
             var buffer = new byte[ArchiveChecksum.PART_BYTES];
             long chunks = 0;
             for (int length = archive.read(buffer); length > 0; length = archive.read(buffer)) {
@@ -113,7 +113,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                     send(ExecOutput.newBuilder().setCopied(checksum.bytes()));
                 }
             }
-            archive.finish(command.getLive());
+            archive.finish();
             if (sender.isPresent()) {
                 sender.get().finish();
             }

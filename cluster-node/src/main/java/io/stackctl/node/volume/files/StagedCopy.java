@@ -5,9 +5,12 @@ import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.io.DiskUsage;
 import java.io.IOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
@@ -111,6 +114,22 @@ public final class StagedCopy implements AutoCloseable {
         for (Path mount : SwapObstacles.mountsIn(target.path())) {
             FileSystemCalls.syncFileSystem(mount);
         }
+        requireCopiedTo(target);
+    }
+
+    void requireCopiedTo(VolumeDirectory target) throws IOException {
+        Files.walkFileTree(data, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                Path copy = target.path().resolve(data.relativize(file));
+                if (!FileChecksum.read(file).equals(FileChecksum.read(copy))) {
+                    throw new IOException("the contents of " + copy
+                            + " differ from the original; check the disk, delete the files in " + target.path()
+                            + ", and try again");
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
     }
 
     private static void requireSwappable(VolumeDirectory target) throws IOException {

@@ -3,17 +3,24 @@ package io.stackctl.node.volume.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.node.RandomFiles;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.io.ChildProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -116,6 +123,103 @@ class StagedCopyTest {
         assertThat(volume.path().resolve("a/file")).hasContent("changed");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500_000, 1_048_575})
+    void aWrongByteBehindTheExtractionIsFoundInDataAndInHoles(int offset) throws Exception {
+        shell("cd source; echo a > a; truncate -s 1M a; yes | head -c 1M > z; tar --format=posix -Scf ../test.tar a z");
+        try (var staged = StagedCopy.beside(volume);
+                var writer = new ArchiveWriter(staged, volume)) {
+            writer.write(Files.readAllBytes(root.resolve("test.tar")));
+            Await.until(
+                    "tar has passed the file",
+                    Duration.ofSeconds(30),
+                    () -> Files.exists(staged.data().resolve("z")));
+            plant(staged.data().resolve("a"), offset);
+            assertThatThrownBy(writer::finish).hasMessageContaining("contents of a on disk differ");
+        }
+        assertThat(volume.path().toFile().list()).containsExactly("old");
+    }
+
+    @Test
+    void anArchiveThatDiffersFromItsSourceIsRefused() throws Exception {
+        shell("echo a > source/a");
+        try (var reader = new ArchiveReader(new VolumeDirectory(root.resolve("source")), false)) {
+            // The archive is one record, which tar writes after it has read the file.
+            assertThat(reader.read(new byte[1])).isOne();
+            plant(root.resolve("source/a"), 0);
+            assertThat(reader.read(new byte[1 << 20])).isPositive();
+            assertThatThrownBy(reader::finish).hasMessageContaining("contents of a on disk differ");
+        }
+    }
+
+    @Test
+    void aWrongByteBehindACopyInPlaceIsFound() throws Exception {
+        shell("echo a > source/a");
+        var staged = StagedCopy.existing(root.resolve("source"));
+        staged.copyInto(volume);
+        plant(volume.path().resolve("a"), 0);
+        assertThatThrownBy(() -> staged.requireCopiedTo(volume)).hasMessageContaining("_data/a differ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "v7 a h",
+                "ustar a h 0*/0*",
+                "gnu -S .",
+                "oldgnu -S -V label .",
+                "gnu -S -g ../list .",
+                "posix -S --pax-option=comment=global .",
+                "posix -S --sparse-version=0.0 .",
+                "posix -S --sparse-version=0.1 .",
+                "gnu a a h",
+                "gnu --no-recursion 0* link link/0*",
+                "gnu a h; echo newer > a; tar -rf ../test.tar a"
+            })
+    @Timeout(60) // Reading the hole would take longer.
+    void everyFormatOfArchiveIsVerified(String arguments) throws Exception {
+        shell("""
+    cd source; echo a > a; ln a h; long=$(printf %080d 0); mkdir $long; ln -s $long link; echo b > $long/$long
+    sparse=$(printf 's+ %%\\377')$long$long
+    for i in $(seq 30); do echo $i | dd of="$sparse" bs=50k seek=$i status=none; done
+    truncate -s 900G "$sparse"; ln "$sparse" z$long$long; truncate -s 1M hole; touch empty; mkfifo pipe
+    tar -cf ../test.tar --format=""" + arguments);
+        extract(Files.readAllBytes(root.resolve("test.tar")));
+        assertThat(volume.path()).isNotEmptyDirectory().isDirectoryNotContaining("glob:**/old");
+    }
+
+    @Test
+    void theComparisonReadsNothingOutsideTheVolume() throws Exception {
+        shell(
+                "cd source; mkdir d; echo kept > d/file; ln -s d l; tar -cf ../test.tar --no-recursion d l l/file; ln -sfn $PWD/../outside l; tar -rf ../test.tar l");
+        assertThatThrownBy(() -> extract(Files.readAllBytes(root.resolve("test.tar"))))
+                .hasMessageContaining("below the symbolic link l");
+    }
+
+    @Test
+    void randomFilesAreCopiedExactly() throws Exception {
+        Path source = root.resolve("source");
+        for (int seed = 0; seed < Integer.getInteger("copies.seeds", 3); seed++) {
+            shell("rm -rf source; mkdir source");
+            var files = new RandomFiles(source, seed);
+            for (int round = 0; round < 2; round++) {
+                files.mutate(30);
+                extract(archive());
+                assertThat(RandomFiles.describe(volume.path()))
+                        .as("seed %d", seed)
+                        .isEqualTo(RandomFiles.describe(source));
+            }
+        }
+    }
+
+    private static void plant(Path file, long offset) throws IOException {
+        var modified = Files.getLastModifiedTime(file);
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.wrap(new byte[] {'X'}), offset);
+        }
+        Files.setLastModifiedTime(file, modified);
+    }
+
     private void assertOutsideIsUntouched() throws IOException {
         assertThat(root.resolve("outside").toFile().list()).containsExactly("file");
         assertThat(root.resolve("outside/file")).hasContent("kept");
@@ -134,12 +238,12 @@ class StagedCopyTest {
 
     private byte[] archive() throws Exception {
         var bytes = new ByteArrayOutputStream();
-        try (var reader = new ArchiveReader(new VolumeDirectory(root.resolve("source")))) {
+        try (var reader = new ArchiveReader(new VolumeDirectory(root.resolve("source")), false)) {
             var buffer = new byte[4096];
             for (int length = reader.read(buffer); length > 0; length = reader.read(buffer)) {
                 bytes.write(buffer, 0, length);
             }
-            reader.finish(false);
+            reader.finish();
         }
         return bytes.toByteArray();
     }
