@@ -169,7 +169,7 @@ public final class BackupCommands implements VolumeBackups {
     private RestoreTarget target(VolumeRestore command, Scratch scratch) throws IOException, RuntimeFailure {
         return command.getHostPath().isEmpty()
                 ? new VolumeTarget(engine(), usedVolumes, scratch, command)
-                : DirectoryTarget.of(engine(), command.getHostPath());
+                : DirectoryTarget.of(engine(), scratch, command.getHostPath());
     }
 
     private static boolean awaitConfirmation(CommandStream stream) throws InterruptedException {

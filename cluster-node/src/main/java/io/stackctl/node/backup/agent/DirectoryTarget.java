@@ -1,18 +1,22 @@
 package io.stackctl.node.backup.agent;
 
 import io.stackctl.backup.VolumeLines;
+import io.stackctl.node.agent.volume.FileSystemCalls;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.SwapObstacles;
+import io.stackctl.node.volume.mirror.Scratch;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * A bind-mounted host directory. The staged and the replaced data are beside it.
@@ -20,11 +24,15 @@ import java.util.Optional;
  * @param hostPath as the services bind it
  * @param path as this process reaches it
  */
-record DirectoryTarget(EngineVolumes engine, String hostPath, Path path) implements RestoreTarget {
-    static DirectoryTarget of(EngineVolumes engine, String hostPath) throws IOException, RuntimeFailure {
+record DirectoryTarget(EngineVolumes engine, Scratch scratch, String hostPath, Path path) implements RestoreTarget {
+    static final String STAGING_SUFFIX = ".stackctl-staging";
+
+    static DirectoryTarget of(EngineVolumes engine, Scratch scratch, String hostPath)
+            throws IOException, RuntimeFailure {
         Path path = HostDirectoryVolumes.belowHostRoot(engine, hostPath);
         boolean exists = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
-        return new DirectoryTarget(engine, hostPath, exists ? HostDirectoryVolumes.locate(engine, hostPath) : path);
+        return new DirectoryTarget(
+                engine, scratch, hostPath, exists ? HostDirectoryVolumes.locate(engine, hostPath) : path);
     }
 
     @Override
@@ -40,7 +48,7 @@ record DirectoryTarget(EngineVolumes engine, String hostPath, Path path) impleme
     @Override
     public Path stagingDirectory() throws IOException {
         Files.createDirectories(parent());
-        return sibling(".stackctl-staging");
+        return sibling(STAGING_SUFFIX);
     }
 
     @Override
@@ -66,14 +74,28 @@ record DirectoryTarget(EngineVolumes engine, String hostPath, Path path) impleme
     }
 
     @Override
-    public String replace(StagedCopy staged, String suffix) throws IOException {
+    public void replace(StagedCopy staged, String suffix) throws IOException {
         staged.activateKeeping(new VolumeDirectory(path), new VolumeDirectory(sibling(suffix)));
-        return sibling(suffix).toString();
     }
 
     @Override
-    public boolean keeps(String suffix) {
-        return Files.exists(sibling(suffix), LinkOption.NOFOLLOW_LINKS);
+    public Optional<Kept> kept(String suffix) {
+        return Optional.of(sibling(suffix))
+                .filter(kept -> Files.exists(kept, LinkOption.NOFOLLOW_LINKS))
+                .map(kept -> new Kept(kept.toString(), new VolumeDirectory(kept)));
+    }
+
+    @Override
+    public void discard(Kept kept) throws IOException {
+        FileSystemCalls.delete(kept.directory().path());
+    }
+
+    @Override
+    public Path receiptFile(VolumeDirectory directory) {
+        // The directory's parent belongs to the user, and may itself be backed up.
+        return scratch.path()
+                .resolveSibling(
+                        ".stackctl-restored-" + UUID.nameUUIDFromBytes(hostPath.getBytes(StandardCharsets.UTF_8)));
     }
 
     private Path parent() {

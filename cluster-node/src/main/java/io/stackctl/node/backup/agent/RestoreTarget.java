@@ -28,11 +28,19 @@ interface RestoreTarget {
     /** Fills a target that has no files, and creates it if necessary. */
     void fill(Fill fill) throws IOException, RuntimeFailure;
 
-    /** Swaps the data in. Returns the volume or path that now has the old data, which ends with the suffix. */
-    String replace(StagedCopy staged, String suffix) throws IOException, RuntimeFailure;
+    /** Swaps the data in, and keeps the old data under the suffix. */
+    void replace(StagedCopy staged, String suffix) throws IOException, RuntimeFailure;
 
-    /** Whether an earlier restore has kept data under this suffix. */
-    boolean keeps(String suffix) throws IOException, RuntimeFailure;
+    /** The data that a restore has kept under this suffix. */
+    Optional<Kept> kept(String suffix) throws IOException, RuntimeFailure;
+
+    void discard(Kept kept) throws IOException, RuntimeFailure;
+
+    /** Where the {@link RestoreReceipt} is stored, given the target's directory. */
+    Path receiptFile(VolumeDirectory directory);
+
+    /** {@code name}: a volume, or an absolute path. */
+    record Kept(String name, VolumeDirectory directory) {}
 
     interface Fill {
         void into(VolumeDirectory directory) throws IOException;

@@ -1,6 +1,7 @@
 package io.stackctl.node.backup.agent;
 
 import io.stackctl.backup.VolumeLines;
+import io.stackctl.node.agent.volume.FileSystemCalls;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.docker.EngineVolumes;
@@ -12,6 +13,7 @@ import io.stackctl.wire.proto.VolumeRestore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -33,6 +35,10 @@ final class StagedRestore implements AutoCloseable {
     private final RestoreTarget target;
     private final Optional<String> swapObstacle;
     private final StagedCopy staged;
+    private String fingerprint = "";
+
+    /** Present if an earlier attempt has put the data in place. */
+    private Optional<RestoreReceipt> completed = Optional.empty();
 
     StagedRestore(RestoreTarget target, Scratch scratch, VolumeRestore command) throws IOException, RuntimeFailure {
         var _ = BackupCommands.requireValidFileName(command.getName());
@@ -48,6 +54,10 @@ final class StagedRestore implements AutoCloseable {
 
     void stage(Restic restic, RestoreSpace space) throws IOException, RuntimeFailure, InterruptedException {
         requireUnused(container -> !container.isTask());
+        completed = settleEarlierAttempt();
+        if (completed.isPresent()) {
+            return;
+        }
         requireReplaceable();
         String directory = command.getDirectory();
         var destinations = new ArrayList<>(List.of(staged.directory()));
@@ -72,26 +82,83 @@ final class StagedRestore implements AutoCloseable {
                     "the restored names, sizes, owners or modes of " + directory
                             + " differ from those that were saved; choose another backup, or examine this one with `restic restore`");
         }
+        fingerprint = RestoreReceipt.fingerprintOf(staged.data(), command);
+    }
+
+    /** Returns the receipt of an attempt that has completed, or cleans up after one that stopped during its swap. */
+    private Optional<RestoreReceipt> settleEarlierAttempt() throws IOException, RuntimeFailure {
+        var existing = target.find();
+        if (existing.isEmpty()) {
+            return Optional.empty();
+        }
+        Path file = target.receiptFile(existing.get());
+        var receipt = RestoreReceipt.read(file, command);
+        if (receipt.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!command.getBegun()) {
+            // It is from another restore of the same backup.
+            Files.delete(file);
+            return Optional.empty();
+        }
+        if (receipt.get().describes(existing.get(), command)) {
+            return receipt;
+        }
+        var kept = kept(receipt.get());
+        if (kept.isPresent()
+                && (kept.get().directory().isEmpty()
+                        || receipt.get().describes(kept.get().directory(), command))) {
+            target.discard(kept.get());
+        }
+        return Optional.empty();
+    }
+
+    private Optional<RestoreTarget.Kept> kept(RestoreReceipt receipt) throws IOException, RuntimeFailure {
+        return receipt.keptSuffix().isEmpty() ? Optional.empty() : target.kept(receipt.keptSuffix());
     }
 
     /** Returns the volume or path that holds the replaced data, if there was any. */
     Optional<String> activate() throws IOException, RuntimeFailure {
         requireUnused(_ -> true);
+        if (completed.isPresent()) {
+            return confirm(completed.get());
+        }
         requireReplaceable();
         if (swapObstacle.isPresent()) {
-            target.fill(staged::copyInto);
+            target.fill(directory -> {
+                staged.copyInto(directory);
+                RestoreReceipt.of(command, RestoreReceipt.fingerprintOf(directory.path(), command), "")
+                        .write(target.receiptFile(directory));
+            });
             return Optional.empty();
         }
         var existing = target.find();
         if (existing.isEmpty() || existing.get().isEmpty()) {
-            target.fill(staged::activate);
+            target.fill(directory -> {
+                RestoreReceipt.of(command, fingerprint, "").write(target.receiptFile(directory));
+                staged.activate(directory);
+            });
             return Optional.empty();
         }
         var time = Instant.now();
-        while (target.keeps(suffix(time))) {
+        while (target.kept(suffix(time)).isPresent()) {
             time = time.plusSeconds(1);
         }
-        return Optional.of(target.replace(staged, suffix(time)));
+        var receipt = RestoreReceipt.of(command, fingerprint, suffix(time));
+        receipt.write(target.receiptFile(existing.get()));
+        target.replace(staged, receipt.keptSuffix());
+        return kept(receipt).map(RestoreTarget.Kept::name);
+    }
+
+    /** Repeats what follows a swap, which the earlier attempt may not have reached. */
+    private Optional<String> confirm(RestoreReceipt receipt) throws IOException, RuntimeFailure {
+        target.fill(directory -> {
+            if (!receipt.describes(directory, command)) {
+                throw new IOException("the data of " + command.getName() + " changed during the restore");
+            }
+            FileSystemCalls.syncFileSystem(directory.path());
+        });
+        return kept(receipt).map(RestoreTarget.Kept::name);
     }
 
     private static String suffix(Instant time) {

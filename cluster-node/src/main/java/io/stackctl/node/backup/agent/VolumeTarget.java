@@ -88,7 +88,7 @@ record VolumeTarget(EngineVolumes engine, UsedVolumes used, Scratch scratch, Vol
     }
 
     @Override
-    public String replace(StagedCopy staged, String suffix) throws IOException, RuntimeFailure {
+    public void replace(StagedCopy staged, String suffix) throws IOException, RuntimeFailure {
         var volume = engine.find(command.getName())
                 .orElseThrow(() -> new IOException("volume " + command.getName() + " has disappeared"));
         var labels = Pairs.fromMessages(command.getLabelsList());
@@ -100,12 +100,24 @@ record VolumeTarget(EngineVolumes engine, UsedVolumes used, Scratch scratch, Vol
                 Map.of(),
                 kept -> staged.activateKeeping(VolumeDirectory.of(volume), kept));
         used.recordAsOriginal(volume.name());
-        return volume.name() + suffix;
     }
 
     @Override
-    public boolean keeps(String suffix) throws RuntimeFailure {
-        return engine.find(command.getName() + suffix).isPresent();
+    public Optional<Kept> kept(String suffix) throws IOException, RuntimeFailure {
+        var volume = engine.find(command.getName() + suffix);
+        return volume.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Kept(volume.get().name(), VolumeDirectory.of(volume.get())));
+    }
+
+    @Override
+    public void discard(Kept kept) throws RuntimeFailure {
+        engine.remove(kept.name());
+    }
+
+    @Override
+    public Path receiptFile(VolumeDirectory directory) {
+        return directory.path().resolveSibling("stackctl-restored");
     }
 
     private void create(String name, Map<String, String> labels, Map<String, String> options, Fill fill)

@@ -28,6 +28,7 @@ import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.VolumeCommand;
 import io.stackctl.wire.proto.VolumeRestore;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,7 +97,18 @@ record RestoreRunner(
         var currentGuard = new AtomicReference<AbortCheck>(operation);
         try {
             Downloads downloads = downloads(snapshots, skipSpaceCheck);
-            stage(downloads, 0, () -> Objects.requireNonNull(currentGuard.get()).check(), calls);
+            try {
+                stage(
+                        downloads,
+                        0,
+                        () -> Objects.requireNonNull(currentGuard.get()).check(),
+                        calls);
+            } catch (StatusException failure) {
+                throw failure.getStatus()
+                        .withDescription(
+                                Operation.reason(failure) + "; this attempt changed no data and stopped no service")
+                        .asException(failure.getTrailers());
+            }
             operation.reportStep("Stopping the services and replacing their data");
             ticket.stopping().report(operation);
             operation.apply(
@@ -173,6 +185,8 @@ record RestoreRunner(
                     .setSnapshot(snapshot.id())
                     .setSkipSpaceCheck(downloads.skipSpaceCheck())
                     .setReportDamage(true)
+                    .setBegun(planned.isIn(state))
+                    .addAllNestedPaths(nestedPaths(sources, planned))
                     .setHostPath(hostPath(sources, planned, snapshot).orElse(""))
                     .addAllTags(snapshot.tags())
                     .setDirectory(planned.restore().directory())
@@ -196,6 +210,19 @@ record RestoreRunner(
             calls.add(nodes.open(planned.node(), VolumeCommand.newBuilder().setRestore(command), guard));
             requireIntact(planned.restore().repository(), operation.awaitResult(calls.getLast()));
         }
+    }
+
+    private List<String> nestedPaths(BackupSources sources, PlannedRestore outer) {
+        Optional<Path> parent = sources.hostPath(outer.volume()).map(Path::of);
+        if (parent.isEmpty()) {
+            return List.of();
+        }
+        return restores.stream()
+                .filter(other -> other.node().equals(outer.node()))
+                .flatMap(other -> sources.hostPath(other.volume()).map(Path::of).stream())
+                .filter(path -> path.startsWith(parent.get()) && !path.equals(parent.get()))
+                .map(path -> parent.get().relativize(path).toString())
+                .toList();
     }
 
     private void requireIntact(String repository, BackupResult download) throws StatusException, InterruptedException {
