@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -11,10 +12,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** A child process on the host. Closing it kills it. */
+/** A child process on the host. Closing it kills it. It does not inherit the daemon's protection from the OOM killer. */
 public final class ChildProcess implements AutoCloseable {
     private static final int MAX_MESSAGE_BYTES = 8 << 10;
     private static final int MAX_REPORTED_LINES = 3;
+
+    /** Sets the score before the program starts, because rsync forks at once. */
+    private static final String RESET_OOM_SCORE = "echo 0 2>/dev/null >/proc/self/oom_score_adj; exec \"$@\"";
 
     private final Process process;
 
@@ -37,18 +41,19 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Starts a program whose stdout is data, to be read from {@link #output}. */
     public static ChildProcess startWithOutput(List<String> command) throws IOException {
-        return new ChildProcess(new ProcessBuilder(command), Map.of());
+        return new ChildProcess(new ProcessBuilder(command), Map.of()).withOrdinaryOomScore();
     }
 
     /** Starts a program whose stdout is collected with its stderr as diagnostic output. */
     public static ChildProcess start(List<String> command) throws IOException {
-        return new ChildProcess(new ProcessBuilder(command).redirectErrorStream(true), Map.of());
+        return new ChildProcess(new ProcessBuilder(command).redirectErrorStream(true), Map.of()).withOrdinaryOomScore();
     }
 
     /** Like {@link #startWithOutput}, but the kernel kills the program if the calling platform thread or the daemon ends. */
     public static ChildProcess startTiedToThread(List<String> command, Path directory, Map<String, String> environment)
             throws IOException {
-        var builder = new ProcessBuilder("setpriv", "--pdeathsig", "KILL", "--").directory(directory.toFile());
+        var builder = new ProcessBuilder("setpriv", "--pdeathsig", "KILL", "--", "/bin/sh", "-c", RESET_OOM_SCORE, "sh")
+                .directory(directory.toFile());
         builder.command().addAll(command);
         var variables = new HashMap<>(environment);
         variables.putIfAbsent("PATH", System.getenv().getOrDefault("PATH", "/usr/bin:/bin"));
@@ -64,6 +69,15 @@ public final class ChildProcess implements AutoCloseable {
         this.process = builder.start();
         var stream = builder.redirectErrorStream() ? process.getInputStream() : process.getErrorStream();
         Thread.ofPlatform().daemon().name("volume-program").start(() -> collect(stream));
+    }
+
+    private ChildProcess withOrdinaryOomScore() {
+        try {
+            Files.writeString(Path.of("/proc/" + process.pid() + "/oom_score_adj"), "0");
+        } catch (IOException _) {
+            // The program has ended, or the daemon had no protection to pass on.
+        }
+        return this;
     }
 
     private void collect(InputStream stream) {

@@ -37,9 +37,11 @@ record ResticProcess(
         LongConsumer progress) {
     /**
      * Passes the location and passphrase through stdin. Java encodes the environment in the locale's character set,
-     * which would silently alter a passphrase.
+     * which would silently alter a passphrase. Restic can need gigabytes, so its OOM score makes the kernel kill it
+     * before a service.
      */
     private static final String SCRIPT = """
+    echo 500 2>/dev/null >/proc/self/oom_score_adj
     IFS= read -r RESTIC_REPOSITORY && IFS= read -r RESTIC_PASSWORD || exit
     export RESTIC_REPOSITORY RESTIC_PASSWORD
     exec restic ${CERTIFICATE:+--cacert=/dev/fd/3} "$@" 3<<END
