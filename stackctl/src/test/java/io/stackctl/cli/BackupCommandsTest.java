@@ -95,7 +95,7 @@ class BackupCommandsTest {
                 line.split(" ", -1));
 
         assertThat(run.out()).as(run.err()).isEqualTo("far\n");
-        assertThat(run.err()).doesNotContain("hidden");
+        assertThat(run.err()).contains(FakeBackups.ID).doesNotContain("hidden");
         var request = backups.received(AddBackupRepositoryRequest.class).getFirst();
         assertThat(Pairs.fromMessages(request.getAccess().getEnvironmentList()))
                 .containsOnlyKeys("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY");
@@ -119,6 +119,26 @@ class BackupCommandsTest {
                 .isEqualTo(Map.of("B2_ACCOUNT_ID", "a b", "B2_ACCOUNT_KEY", "c=$d"));
         assertThat(request.getMode()).isEqualTo(BackupCodec.toMessage(BackupRepository.Mode.APPEND_ONLY));
         assertThat(request.getDefaultPolicy()).isEqualTo("schedule=@hourly; keep-last=3");
+    }
+
+    @Test
+    void aReplacementCanRemoveTheSchedule() {
+        repository();
+        run(0, "backup repository add far /b --replace --passphrase-file - --schedule none");
+
+        assertThat(backups.received(UpdateBackupRepositoryRequest.class))
+                .singleElement()
+                .matches(request ->
+                        request.hasDefaultPolicy() && request.getDefaultPolicy().isEmpty() && !request.hasMode());
+    }
+
+    @Test
+    void onlyTheTableNamesTheJobsOfTheLeader() {
+        status("far", "", 1).setKind(BackupKindMessage.BACKUP_KIND_CLUSTER).clearName();
+        status("far", "", 1).setKind(BackupKindMessage.BACKUP_KIND_PRUNE).clearName();
+
+        assertThat(run(0, "backup status").out()).startsWith("NAME ").contains("\n(cluster) ", "\n(repository) ");
+        assertThat(run(0, "backup status --format {{.Name}}:{{.Kind}}").out()).isEqualTo(":cluster\n:prune\n");
     }
 
     @Test

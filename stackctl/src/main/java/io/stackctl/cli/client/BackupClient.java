@@ -134,8 +134,8 @@ public final class BackupClient {
                 .setMode(BackupCodec.toMessage(mode))
                 .setReplace(replace);
         defaultPolicy.ifPresent(request::setDefaultPolicy);
-        var _ = awaitCommitted(streamingStub().addBackupRepository(request.build()), progress)
-                .orElseThrow(BackupClient::unconfirmedError);
+        progress.committed(awaitCommitted(streamingStub().addBackupRepository(request.build()), progress)
+                .orElseThrow(BackupClient::unconfirmedError));
     }
 
     /** An absent setting keeps its value. An empty string removes the default policy. */

@@ -17,9 +17,11 @@ import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.BackupCodec;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.AddBackupRepositoryRequest;
 import io.stackctl.wire.proto.BackupRepositorySecrets;
 import io.stackctl.wire.proto.RemoveBackupRepositoryRequest;
+import io.stackctl.wire.proto.ResticAccess;
 import io.stackctl.wire.proto.UpdateBackupRepositoryRequest;
 import java.util.List;
 import java.util.Optional;
@@ -49,8 +51,14 @@ final class RepositoryCalls {
         if (problem.isPresent()) {
             throw Refusals.refused(problem.get());
         }
-        var prepared = OpenRepository.run(
-                operation, () -> Restic.prepare(request.getAccess(), mode == BackupRepository.Mode.READ_ONLY));
+        boolean replaces = operation.state().backupRepositories().contains(name);
+        ResticAccess access = replaces
+                ? withKeptSettings(
+                        request.getAccess(),
+                        OpenRepository.of(operation.state(), name).access())
+                : request.getAccess();
+        var prepared =
+                OpenRepository.run(operation, () -> Restic.prepare(access, mode == BackupRepository.Mode.READ_ONLY));
         new RepositoryReachability(nodes, prepared, operation).check();
         var added = new OpenRepository(
                         name,
@@ -68,8 +76,33 @@ final class RepositoryCalls {
             operation.warn("every node must mount the same storage at " + added.location()
                     + ", and that storage must outlive the nodes");
         }
-        operation.reportCommitted((prepared.created() ? "Created repository " : "Added the existing repository as ")
-                + name + ". Keep its passphrase outside the cluster: a recovery needs it");
+        operation.reportCommitted(
+                (prepared.created() ? "Created a new, empty repository at " : "Found an existing repository at ")
+                        + added.location());
+    }
+
+    /** At the same location, what a replacement does not give keeps its value. Credentials are replaced as a whole. */
+    static ResticAccess withKeptSettings(ResticAccess given, ResticAccess old) {
+        if (!Restic.withoutCredentials(given.getLocation()).equals(Restic.withoutCredentials(old.getLocation()))) {
+            return given;
+        }
+        var variables = Pairs.fromMessages(given.getEnvironmentList());
+        boolean keepsCredentials = variables.keySet().stream().allMatch(RepositoryCalls::isConnectionSetting);
+        for (var variable : old.getEnvironmentList()) {
+            if (keepsCredentials || isConnectionSetting(variable.getName())) {
+                variables.putIfAbsent(variable.getName(), variable.getValue());
+            }
+        }
+        return given.toBuilder()
+                .setCaCertificate(
+                        given.getCaCertificate().isEmpty() ? old.getCaCertificate() : given.getCaCertificate())
+                .clearEnvironment()
+                .addAllEnvironment(Pairs.toMessages(variables))
+                .build();
+    }
+
+    private static boolean isConnectionSetting(String variable) {
+        return variable.matches("(?i)(HTTPS?|NO)_PROXY|AWS_DEFAULT_REGION|AZURE_ENDPOINT_SUFFIX");
     }
 
     private static Optional<String> refusalReason(ClusterState state, AddBackupRepositoryRequest request, String id) {

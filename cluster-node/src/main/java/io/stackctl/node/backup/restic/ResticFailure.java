@@ -14,6 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ResticFailure extends IOException {
     private static final long serialVersionUID = 1;
     private static final int EXIT_NOT_FOUND = 127;
+    private static final Pattern RETRY_NOTICE = Pattern.compile(" returned error, retrying after \\S+: ");
     private static final Map<Integer, Reason> EXIT_CODES =
             Map.of(10, Reason.ABSENT, 11, Reason.LOCKED, 12, Reason.PASSWORD);
 
@@ -26,6 +27,12 @@ public final class ResticFailure extends IOException {
         LOCKED(
                 "repository is already locked",
                 "another restic process is using it; a lock left by a killed process on another host expires after 30 minutes"),
+        UNKNOWN_CA(
+                "x509: (certificate signed by unknown authority|failed to load system roots)",
+                "pass the certificate of the storage's CA with --cacert when you add, replace or restore from the repository"),
+        CERTIFICATE(
+                "x509: ",
+                "check the names and dates in the storage's certificate, and the CA that was given with --cacert"),
         CREDENTIALS("(?i)Access ?Key ?Id|request signature", "check the storage's credentials"),
         ABSENT(
                 "(?s)(unable to open config file|Stat\\(<config/).*(no such file|does ?n.t exist|[ (]404[ ):]|Not ?Found)",
@@ -68,6 +75,7 @@ public final class ResticFailure extends IOException {
                         lines.stream()
                                 .filter(line -> line.startsWith("Fatal: "))
                                 .limit(1))
+                .map(line -> RETRY_NOTICE.matcher(line).replaceFirst(" failed: "))
                 .distinct()
                 .map(line -> line.replace("Fatal: ", "").replaceAll("\\p{Cntrl}", " "))
                 .map(line -> line.substring(0, Math.min(line.length(), ResticLimits.MAX_MESSAGE_LENGTH)))

@@ -134,6 +134,15 @@ class RemoteResticTest {
         assertThat(reason(1, retry + "connection refused")).isEqualTo(ResticFailure.Reason.OTHER);
     }
 
+    @Test
+    void aFinalErrorAnnouncesNoRetryAndAnUnknownCaNamesTheOption() {
+        var errors =
+                "Save(<data/1>) returned error, retrying after 1.5s: x509: certificate signed by unknown authority";
+        assertThat(ResticFailure.of(access, new ChildProcess.Result(1, errors)))
+                .hasMessageContainingAll("Save(<data/1>) failed: x509", "--cacert")
+                .hasMessageNotContaining("retrying");
+    }
+
     private ResticFailure.Reason reason(int code, String errors) {
         return ResticFailure.of(access, new ChildProcess.Result(code, errors)).reason();
     }

@@ -6,6 +6,7 @@ import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.transfer.TransferProgress;
 import io.stackctl.cluster.BackupRepository;
 import io.stackctl.spec.backup.BackupPolicy;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,6 +84,10 @@ public final class AddRepositoryCommand implements Callable<Integer> {
                             policy,
                             replace,
                             progress);
+            if (existing.isPresent() && (mode.isPresent() || settings.changesPolicy())) {
+                // In a replacement, the manager cannot tell --read-write and --schedule none from absent options.
+                client.backups().updateRepository(name, mode, Optional.of(policy.orElse("")));
+            }
             progress.step(
                     "Keep the passphrase and the credentials outside the cluster: restoring a lost cluster needs both.");
         }

@@ -57,8 +57,13 @@ final class BackupRows {
             "Origin",
             "ORIGIN");
 
+    /** Only the table names the leader's own jobs: for scripts, the field is a name that other commands accept, or empty. */
+    private static final String STATUS_NAME =
+            "{{if .Name}}{{.Name}}{{else if eq .Kind \"cluster\"}}(cluster){{else}}(repository){{end}}";
+
     static final Layout STATUSES = Layout.of(
-            "{{.Name}}\t{{.Kind}}\t{{.CopyName}}\t{{.Repository}}\t{{.Schedule}}\t{{.LastGood}}\t{{.Next}}\t{{.Error}}",
+            STATUS_NAME
+                    + "\t{{.Kind}}\t{{.CopyName}}\t{{.Repository}}\t{{.Schedule}}\t{{.LastGood}}\t{{.Next}}\t{{.Error}}",
             "{{.Name}}",
             "name: {{.Name}}\nkind: {{.Kind}}\ncopy: {{.Copy}}\n",
             "Name",

@@ -154,8 +154,12 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         if (!applied) {
             return ExitCode.SUCCESS;
         }
+        // Selecting a drill would send the next deploy to it instead of production.
         context.printNotice(
-                "Before you run commands on the restored cluster, select it with: stackctl context use " + newContext);
+                repository.readOnly
+                        ? "To run a command on the drill, add --context " + newContext
+                        : "Before you run commands on the restored cluster, select it with: stackctl context use "
+                                + newContext);
         try (var client = context.inContext(newContext).connect()) {
             var restored = Objects.requireNonNull(result.get());
             if (!file.isEmpty()) {
