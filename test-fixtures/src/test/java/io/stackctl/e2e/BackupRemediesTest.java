@@ -2,14 +2,17 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.node.backup.restic.TestRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -101,6 +104,39 @@ class BackupRemediesTest {
         }
         assertThat(a.follow(a.refused("backup restore --cancel shop"), "backup status"))
                 .contains("shop_data");
+    }
+
+    @Test
+    void aDeadRepositoryBlocksNoOtherAndItsRemovalEndsItsJobs() throws Exception {
+        backUpOn(a);
+        a.good("backup repository add " + passphrase + " dead " + root.resolve("dead"));
+        // Restic blocks when it opens a pipe.
+        Commands.require(List.of(
+                "sh", "-c", "for key in \"$0\"/dead/keys/*; do rm -f $key; mkfifo $key; done", root.toString()));
+        var stalled = CompletableFuture.supplyAsync(
+                () -> a.refused("backup now --repository dead shop"), Thread::startVirtualThread);
+        Await.until("the node uploads", Duration.ofSeconds(30), () -> resticBacksUp("shop_data"));
+
+        assertThat(a.output("backup now --repository nas shop"))
+                .contains("Waiting for a backup of shop_data (repository dead)");
+        a.volumes.write("shop_data", "later");
+        a.good("backup restore --repository nas shop");
+        assertThat(a.dataOf("shop_db")).isEqualTo("unsaved");
+        assertThat(stalled).isNotDone();
+
+        a.good("backup repository rm dead");
+        assertThat(stalled)
+                .succeedsWithin(Duration.ofSeconds(30))
+                .asString()
+                .contains("has not advanced", "repository dead was removed", "no backup was completed");
+        Await.until("restic has ended", Duration.ofSeconds(30), () -> !resticBacksUp("shop_data"));
+    }
+
+    private static boolean resticBacksUp(String volume) {
+        return ProcessHandle.current()
+                .descendants()
+                .flatMap(process -> process.info().commandLine().stream())
+                .anyMatch(line -> line.contains("restic") && line.endsWith("-- " + volume));
     }
 
     @Test

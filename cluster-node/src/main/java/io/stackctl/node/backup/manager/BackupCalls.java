@@ -14,6 +14,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.OwningStack;
 import io.stackctl.node.backup.manager.Reservations.LockSet;
+import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.node.volume.manager.ClientProgress;
@@ -23,8 +24,10 @@ import io.stackctl.wire.proto.CreateBackupRequest;
 import io.stackctl.wire.proto.PruneBackupsRequest;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -33,6 +36,8 @@ import java.util.stream.Collectors;
 
 /** The commands that take, check and delete backups, for one caller. */
 record BackupCalls(Operation operation, Principal caller, Reservations reservations, BackupRunner runner) {
+    private static final int MAX_LISTED_NAMES = 10;
+
     private BackupAccess access() {
         return new BackupAccess(caller, operation.state());
     }
@@ -48,7 +53,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 .toList();
         if (candidates.stream().noneMatch(job -> job.source().kind() == Kind.CLUSTER)) {
             throw Refusals.refused(
-                    "the backup repository is read-only; change that with `stackctl backup repository update --read-write REPOSITORY`");
+                    "the backup repository is read-only, as it must be in a restore drill; only if this cluster is not a drill, run `stackctl backup repository update --read-write REPOSITORY`");
         }
         var jobs = new ArrayList<BackupJob>();
         for (var job : candidates) {
@@ -81,34 +86,90 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                         && access().canSee(job.source()))
                 .toList();
         var id = BackupRunner.newId();
-        var failures = runTogether(jobs, stateJobs, id, upcoming);
-        if (!failures.isEmpty() && failures.size() < jobs.size() + stateJobs.size()) {
-            failures.add("the rest was saved as backup " + id);
+        // The state is saved beside the data, because deriving its keys takes longer than a backup of unchanged files.
+        var queues = new ArrayList<>(byRepository(jobs));
+        queues.addAll(byRepository(stateJobs));
+        Results results = runTogether(queues, id, upcoming);
+        if (!results.failures().isEmpty()) {
+            results.failures().add(describeSaved(results.completed(), id));
         }
-        requireNone(failures);
+        requireNone(results.failures());
         operation.reportCommitted(id);
     }
 
-    /** Saves the state beside the data, because deriving its keys takes longer than a backup of unchanged files. */
-    private List<String> runTogether(
-            List<BackupJob> dataJobs, List<BackupJob> stateJobs, String id, UpcomingRelease upcoming)
+    private record Results(List<BackupJob> completed, List<String> failures) {
+        Results() {
+            this(new ArrayList<>(), new ArrayList<>());
+        }
+    }
+
+    private static String describeSaved(List<BackupJob> completed, String id) {
+        if (completed.isEmpty()) {
+            return "no backup was completed";
+        }
+        if (completed.stream().allMatch(job -> job.source().kind() == Kind.CLUSTER)) {
+            return "backup " + id + " has only the cluster state, and no volume or dump";
+        }
+        return "the rest was saved as backup " + id + ": "
+                + byRepository(completed).stream()
+                        .map(BackupCalls::describeContents)
+                        .collect(Collectors.joining("; "));
+    }
+
+    /** The jobs must have the same repository. */
+    private static String describeContents(List<BackupJob> jobs) {
+        List<String> names = jobs.stream()
+                .flatMap(job -> job.source().subjects().stream())
+                .map(subject -> subject.kind() == Kind.CLUSTER ? "the cluster state" : subject.name())
+                .distinct()
+                .toList();
+        int shown = Math.min(names.size(), MAX_LISTED_NAMES);
+        return String.join(", ", names.subList(0, shown))
+                + (shown < names.size() ? " and " + (names.size() - shown) + " more" : "")
+                + " in repository " + jobs.getFirst().repository();
+    }
+
+    private static List<List<BackupJob>> byRepository(List<BackupJob> jobs) {
+        return List.copyOf(jobs.stream()
+                .collect(Collectors.groupingBy(BackupJob::repository, TreeMap::new, Collectors.toList()))
+                .values());
+    }
+
+    /** Runs the queues concurrently, so that a dead repository delays no other. Reports their progress one after another. */
+    private Results runTogether(List<List<BackupJob>> queues, String id, UpcomingRelease upcoming)
             throws StatusException, InterruptedException {
-        ClientProgress progress = operation.client().orElseThrow().inBackground();
-        var background = new BackupCalls(operation.withClient(progress), caller, reservations, runner);
-        var state = new FutureTask<>(() -> background.run(stateJobs, id, upcoming));
-        Thread.ofVirtual().name("state-backup").start(state);
+        var tasks = new LinkedHashMap<ClientProgress, FutureTask<Results>>();
         try {
-            var failures = run(dataJobs, id, upcoming);
-            progress.toForeground();
-            failures.addAll(state.get());
-            return failures;
+            for (List<BackupJob> queue : queues) {
+                var calls = new BackupCalls(operation.fork(), caller, reservations, runner);
+                var task = new FutureTask<>(() -> calls.run(queue, id, upcoming));
+                tasks.put(calls.operation().client().orElseThrow(), task);
+                Thread.ofVirtual().name("backup-queue").start(task);
+            }
+            return collect(tasks);
+        } catch (InterruptedException stopping) {
+            // After a disconnect, the queues end by themselves, once they have recorded what was saved.
+            tasks.values().forEach(task -> task.cancel(true));
+            throw stopping;
+        }
+    }
+
+    private static Results collect(Map<ClientProgress, FutureTask<Results>> tasks)
+            throws StatusException, InterruptedException {
+        var all = new Results();
+        try {
+            for (var task : tasks.entrySet()) {
+                task.getKey().toForeground();
+                Results results = task.getValue().get();
+                all.completed().addAll(results.completed());
+                all.failures().addAll(results.failures());
+            }
+            return all;
         } catch (ExecutionException failure) {
             if (failure.getCause() instanceof StatusException ended) {
                 throw ended;
             }
             throw new IllegalStateException(failure.getCause());
-        } finally {
-            state.cancel(true);
         }
     }
 
@@ -168,19 +229,22 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
             throw Refusals.refused(
                     "the cluster deletes nothing from an append-only or read-only repository; run `restic forget` with other credentials");
         }
-        requireNone(run(jobs, "", UpcomingRelease.NONE));
+        requireNone(runTogether(byRepository(jobs), "", UpcomingRelease.NONE).failures());
         if (damaged.isPresent()) {
             throw Refusals.refused(RepositoryDamage.message(damaged.get()));
         }
         operation.reportCommitted("Deleted the expired backups");
     }
 
-    /** Returns the failures. One failure does not keep the other jobs from running. */
-    private List<String> run(List<BackupJob> jobs, String id, UpcomingRelease upcoming)
+    /** Runs jobs of one repository. A failure keeps the others from running only if the repository is unusable. */
+    private Results run(List<BackupJob> jobs, String id, UpcomingRelease upcoming)
             throws StatusException, InterruptedException {
-        var failures = new ArrayList<String>();
-        for (var planned : jobs) {
-            try (var _ = reservations.reserve(LockSet.of(planned), operation)) {
+        var results = new Results();
+        var remaining = new ArrayList<>(jobs);
+        while (!remaining.isEmpty()) {
+            BackupJob planned = remaining.removeFirst();
+            try (var _ = reservations.reserve(
+                    LockSet.of(planned), operation, caller.grant().isAdmin())) {
                 // The volume may have moved while earlier jobs ran.
                 var job = jobs(upcoming).stream()
                         .filter(current -> current.key().equals(planned.key())
@@ -192,17 +256,32 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                                         planned.source().subjects().getFirst().text()
                                                 + " was not started, because its services have changed; run the command again"));
                 runner.run(job, id, operation);
+                results.completed().add(job);
             } catch (StatusException failure) {
                 operation.check();
-                failures.add(Operation.reason(failure));
+                results.failures().add(Operation.reason(failure));
+                if (!remaining.isEmpty() && !canOpen(planned.repository())) {
+                    results.failures().add("skipped " + describeContents(remaining) + ", which cannot be opened");
+                    break;
+                }
             }
         }
-        return failures;
+        return results;
+    }
+
+    private boolean canOpen(String repository) throws StatusException, InterruptedException {
+        try {
+            OpenRepository.of(operation.state(), repository).use(operation, Restic::repositoryId);
+            return true;
+        } catch (StatusException _) {
+            operation.check();
+            return false;
+        }
     }
 
     private static void requireNone(List<String> failures) throws StatusException {
         if (!failures.isEmpty()) {
-            throw Refusals.refused(String.join("\n", failures));
+            throw Refusals.refused(String.join("\n", new LinkedHashSet<>(failures)));
         }
     }
 

@@ -29,6 +29,12 @@ final class BackupLimits {
     /** How long a command waits for another one on the same volume, node or repository. */
     static final Duration QUEUE_TIMEOUT = Duration.ofHours(1);
 
+    /** How long an upload that does not advance keeps the work of other repositories waiting. */
+    static final Duration UPLOAD_STALL = Duration.ofSeconds(15);
+
+    /** How long a backup of the cluster state waits for the leader to copy image layers from other managers. */
+    static final Duration LAYER_TIMEOUT = Duration.ofSeconds(30);
+
     /** How long tasks may take to stop. */
     static final Duration TASK_STOP_TIMEOUT = Duration.ofMinutes(15);
 

@@ -44,7 +44,8 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
                         "record " + description,
                         state -> BackupSchedule.recordResult(state, job, startedAt, Instant.now(), Optional.empty()));
             }
-            // A client disconnect or a leader change is not recorded as a failure of the backup.
+            // A client disconnect, a leader change or the removal of the repository is not recorded as a failure of the
+            // backup.
             operation.check();
             var error = BackupSchedule.errorSummary(Operation.reason(failure));
             LOG.warn("{} failed: {}", description, error);
@@ -127,7 +128,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
                                                     source.subjects().getFirst()))));
                 case CLUSTER -> {
                     operation.reportStep("Saving the cluster state and images to " + job.repository());
-                    archive.save(state, repository, tags, operation);
+                    archive.save(operation::state, repository, tags, operation);
                 }
                 case PRUNE -> prune(job.repository(), repository, operation);
                 case CHECK -> new ReadBack(operation).scheduledPart(job);
@@ -151,9 +152,11 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         operation.reportStep("Saving " + (command.hasDump() ? "a dump of " : "")
                 + String.join(", ", job.source().names()) + " from " + hostname + " to " + job.repository());
         String snapshotId;
-        try (var call = nodes.open(node, command, operation)) {
-            snapshotId = operation.awaitResult(call).getSnapshot();
+        var watch = new UploadWatch(System::nanoTime);
+        try (var call = nodes.open(node, command, watch.guard(operation, job.repository()))) {
+            snapshotId = operation.awaitResult(call, watch::observe).getSnapshot();
         }
+        operation.giveWay();
         if (node.equals(archive.self())) {
             // Only another node can have other storage at the repository's location.
             return;

@@ -83,7 +83,7 @@ final class BackupScheduler implements Runnable {
             }
             String repository = group.getFirst().restore().repository();
             var restore = new RestoreRunner(runner.nodes(), reservations, completed, operation, group);
-            boolean started = tryStart(repository, LockSet.of(group), threads, restore::resume);
+            boolean started = tryStart(repository, LockSet.of(group), threads, _ -> restore.resume());
             if (started) {
                 retries.recordAttempt(group);
             }
@@ -116,7 +116,11 @@ final class BackupScheduler implements Runnable {
         }
         for (BackupJob job : BackupSchedule.due(operation.state(), jobs, now)) {
             // A job that cannot start is still due at the next poll.
-            var _ = tryStart(job.repository(), LockSet.of(job), threads, () -> runIfStillDue(job, now, operation));
+            var _ = tryStart(job.repository(), LockSet.of(job), threads, reservation -> {
+                Operation own = operation.fork();
+                own.hold(reservation);
+                runIfStillDue(job, now, own);
+            });
         }
     }
 
@@ -128,8 +132,12 @@ final class BackupScheduler implements Runnable {
         }
     }
 
+    private interface ReservedWork {
+        void run(Reservations.Reservation reservation) throws StatusException, InterruptedException;
+    }
+
     /** Starts the work in the background. Returns false if the repository is at its job limit or a lock is held. */
-    private boolean tryStart(String repository, LockSet locks, Executor threads, StreamingCalls.Work work) {
+    private boolean tryStart(String repository, LockSet locks, Executor threads, ReservedWork work) {
         if (reservations.sharedLockCount(repository) >= BackupLimits.MAX_JOBS) {
             return false;
         }
@@ -138,8 +146,8 @@ final class BackupScheduler implements Runnable {
             return false;
         }
         threads.execute(() -> {
-            try (var _ = reservation.get()) {
-                runCatchingFailures(work);
+            try (var held = reservation.get()) {
+                runCatchingFailures(() -> work.run(held));
             }
         });
         return true;

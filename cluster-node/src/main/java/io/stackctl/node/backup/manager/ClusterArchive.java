@@ -18,10 +18,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,9 @@ import java.util.stream.Stream;
  */
 record ClusterArchive(NodeId self, Optional<Path> images, AtomicReference<Optional<BackupFile.Key>> lastKey) {
     static final String STATE_FILE = BackupSnapshot.path(Subject.of(Kind.CLUSTER));
+
+    /** An upload renames these files, which would fail a concurrent backup. */
+    private static final String UNFINISHED_LAYERS = "?".repeat(64) + ".partial";
 
     ClusterArchive(NodeId self, Optional<Path> images) {
         this(self, images, new AtomicReference<>(Optional.empty()));
@@ -64,16 +69,48 @@ record ClusterArchive(NodeId self, Optional<Path> images, AtomicReference<Option
         return key;
     }
 
-    void save(ClusterState state, OpenRepository repository, List<String> tags, AbortCheck guard)
+    void save(Supplier<ClusterState> current, OpenRepository repository, List<String> tags, AbortCheck guard)
             throws StatusException, InterruptedException {
         var layers = images.orElseThrow(() -> Refusals.refused("this manager has no data directory"))
                 .toAbsolutePath();
-        var file = layers.resolveSibling(STATE_FILE);
+        SortedSet<String> missing = saveOnce(awaitLayers(current, layers, guard), layers, repository, tags, guard);
+        if (!missing.isEmpty() && incompleteImages(current.get(), layers).isEmpty()) {
+            // Meanwhile the layer has arrived, or an upload has replaced its image.
+            missing = saveOnce(current.get(), layers, repository, tags, guard);
+        }
+        if (!missing.isEmpty()) {
+            throw Refusals.refused(
+                    "the state was saved without image " + missing.first()
+                            + ", because one of its layers is missing on the leader; push or remove the image if this persists");
+        }
+    }
+
+    /** Returns the state once this manager has the layers of its images, or after a timeout. */
+    private static ClusterState awaitLayers(Supplier<ClusterState> current, Path layers, AbortCheck guard)
+            throws StatusException, InterruptedException {
+        long deadline = System.nanoTime() + BackupLimits.LAYER_TIMEOUT.toNanos();
+        ClusterState state = current.get();
+        while (!incompleteImages(state, layers).isEmpty() && System.nanoTime() - deadline < 0) {
+            guard.check();
+            TimeUnit.NANOSECONDS.sleep(BackupLimits.POLL_INTERVAL.toNanos());
+            state = current.get();
+        }
+        return state;
+    }
+
+    /** Returns the names of the images that the snapshot may lack. */
+    private SortedSet<String> saveOnce(
+            ClusterState state, Path layers, OpenRepository repository, List<String> tags, AbortCheck guard)
+            throws StatusException, InterruptedException {
+        // Backups to several repositories run at once, so each has a directory. Restic saves ../NAME as /NAME.
+        Path directory = layers.resolveSibling("backup-to-" + repository.name());
+        Path file = directory.resolve(STATE_FILE);
         var now = Instant.now();
         var missing = new TreeSet<>(incompleteImages(state, layers));
         repository.use(guard, restic -> {
             try {
                 DurableFiles.createPrivateDirectory(layers);
+                DurableFiles.createPrivateDirectory(directory);
                 try (var output = Files.newOutputStream(file)) {
                     BackupFile.write(output, state, BackupLabel.of(state, self, now), key(repository.passphrase()));
                 }
@@ -81,25 +118,22 @@ record ClusterArchive(NodeId self, Optional<Path> images, AtomicReference<Option
                         + blobs(state).stream()
                                 .mapToLong(StoredImage.Blob::size)
                                 .sum();
-                var _ = restic.backupChanged(
-                        Objects.requireNonNull(layers.getParent()),
-                        List.of(STATE_FILE, String.valueOf(layers.getFileName())),
-                        Stream.concat(
-                                        tags.stream(),
-                                        Stream.of(
-                                                BackupSnapshot.tag(BackupSnapshot.TIME, now),
-                                                BackupSnapshot.tag(BackupSnapshot.SIZE, size)))
-                                .toList());
+                var _ = restic.excluding(UNFINISHED_LAYERS)
+                        .backupChanged(
+                                directory,
+                                List.of(STATE_FILE, "../" + layers.getFileName()),
+                                Stream.concat(
+                                                tags.stream(),
+                                                Stream.of(
+                                                        BackupSnapshot.tag(BackupSnapshot.TIME, now),
+                                                        BackupSnapshot.tag(BackupSnapshot.SIZE, size)))
+                                        .toList());
             } finally {
-                Files.deleteIfExists(file);
+                DurableFiles.remove(directory);
             }
         });
         // Check again, because a layer can be garbage-collected during the upload.
         missing.addAll(incompleteImages(state, layers));
-        if (!missing.isEmpty()) {
-            throw Refusals.refused(
-                    "the state was saved without image " + missing.first()
-                            + ", because one of its layers is missing on the leader; push or remove the image if this persists");
-        }
+        return missing;
     }
 }

@@ -88,6 +88,10 @@ final class OpenRepository {
         return "backup repository " + name;
     }
 
+    String name() {
+        return name;
+    }
+
     ResticAccess access() {
         return secrets.getForNodes();
     }

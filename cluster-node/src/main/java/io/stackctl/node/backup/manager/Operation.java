@@ -17,35 +17,69 @@ import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.wire.proto.BackupProgress;
 import io.stackctl.wire.proto.BackupResult;
+import io.stackctl.wire.proto.ExecOutput;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One backup operation on the leader. It is aborted when its client disconnects or this manager's term as leader ends.
+ * One backup operation on the leader. It is aborted when its client disconnects, this manager's term as leader ends,
+ * or a repository that it has reserved is removed.
  */
-record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optional<ClientProgress> client)
+record Operation(
+        Publisher publisher, ControlLoop loop, OptionalLong term, Optional<ClientProgress> client, List<Held> held)
         implements AbortCheck {
     private static final Logger LOG = LoggerFactory.getLogger(Operation.class);
 
+    /** A reservation, with those of its repositories that existed when it was made. */
+    record Held(Reservations.Reservation reservation, List<String> repositories) {}
+
     static Operation begin(Publisher publisher, ControlLoop loop, Optional<ClientProgress> client) {
-        return new Operation(publisher, loop, loop.leaderTerm(), client);
+        return new Operation(publisher, loop, loop.leaderTerm(), client, new CopyOnWriteArrayList<>());
     }
 
     /** Returns this operation without its client, for steps that must complete even if the client disconnects. */
     Operation withoutClient() {
-        return new Operation(publisher, loop, term, Optional.empty());
+        return new Operation(publisher, loop, term, Optional.empty(), held);
     }
 
-    Operation withClient(ClientProgress progress) {
-        return new Operation(publisher, loop, term, Optional.of(progress));
+    /** Returns an operation for concurrent work, which has its own reservations and reports in the background. */
+    Operation fork() {
+        return new Operation(
+                publisher, loop, term, client.map(ClientProgress::inBackground), new CopyOnWriteArrayList<>());
+    }
+
+    void hold(Reservations.Reservation reservation) {
+        held.removeIf(earlier -> earlier.reservation().isClosed());
+        held.add(new Held(reservation, existing(reservation.repositories())));
+    }
+
+    /** See {@link Reservations.Reservation#giveWay}. */
+    void giveWay() {
+        held.forEach(entry -> entry.reservation().giveWay());
+    }
+
+    List<String> existing(List<String> repositories) {
+        return repositories.stream()
+                .filter(state().backupRepositories()::contains)
+                .toList();
+    }
+
+    void requireNotRemoved(List<String> repositories) throws StatusException {
+        for (String name : repositories) {
+            if (!state().backupRepositories().contains(name)) {
+                throw Refusals.refused("repository " + name + " was removed from the cluster");
+            }
+        }
     }
 
     ClusterState state() {
@@ -61,6 +95,11 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
         }
         if (client.isPresent()) {
             client.get().check();
+        }
+        for (Held entry : held) {
+            if (!entry.reservation().isClosed()) {
+                requireNotRemoved(entry.repositories());
+            }
         }
     }
 
@@ -133,9 +172,15 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
 
     /** Waits for a node's backup result, and forwards its progress and warnings. */
     BackupResult awaitResult(NodeCall call) throws StatusException, InterruptedException {
+        return awaitResult(call, _ -> {});
+    }
+
+    BackupResult awaitResult(NodeCall call, Consumer<ExecOutput> heartbeats)
+            throws StatusException, InterruptedException {
         var output = call.next();
         var phase = BackupProgress.Phase.UNSPECIFIED;
         while (!output.hasBackup()) {
+            heartbeats.accept(output);
             BackupProgress progress = output.getBackupProgress();
             if (progress.getPhase() != phase) {
                 phase = progress.getPhase();

@@ -9,30 +9,39 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Keeps the leader's operations from using the same volume, node or repository at once. */
 final class Reservations {
     private final List<Reservation> held = new ArrayList<>();
 
-    /** The names of the resources that an operation locks exclusively, and of those that it can share with others. */
-    record LockSet(List<String> exclusive, List<String> shared) {
+    /**
+     * The resources that an operation locks exclusively, and the repositories that it uses.
+     *
+     * @param work what the operation does, for those that wait for it
+     * @param names its volumes or services
+     */
+    record LockSet(String work, List<String> names, List<String> exclusive, List<String> repositories) {
         /**
          * A backup of files locks its node, which limits the disk space used for temporary copies. A dump does not, because
          * a command that hangs would stop the node's other backups. Restic prunes only an unused repository.
          */
         static LockSet of(BackupJob job) {
-            var repository = List.of("repository " + job.repository());
+            var repository = List.of(job.repository());
             BackupSource source = job.source();
+            String work = source.subjects().getFirst().text();
             List<String> subjects = source.names().stream()
                     .map(name -> source.kind() + " " + name)
                     .toList();
             return switch (source.kind()) {
-                case PRUNE -> new LockSet(repository, List.of());
-                case CHECK -> new LockSet(List.of(job.key()), repository);
-                case DUMP, CLUSTER -> new LockSet(subjects, repository);
+                case PRUNE -> new LockSet(work, List.of(), List.of(wholeRepository(job.repository())), repository);
+                case CHECK, CLUSTER -> new LockSet(work, List.of(), List.of(job.key()), repository);
+                case DUMP -> new LockSet("a dump", source.names(), subjects, repository);
                 case VOLUME ->
                     new LockSet(
+                            "a backup",
+                            source.names(),
                             Stream.concat(
                                             subjects.stream(),
                                             Stream.of("node " + source.node().orElseThrow()))
@@ -42,17 +51,24 @@ final class Reservations {
         }
 
         static LockSet of(List<PlannedRestore> restores) {
+            List<String> volumes =
+                    restores.stream().map(PlannedRestore::volume).distinct().toList();
             return new LockSet(
+                    "a restore",
+                    volumes,
+                    volumes.stream().map(volume -> Kind.VOLUME + " " + volume).toList(),
                     restores.stream()
-                            .map(planned -> Kind.VOLUME + " " + planned.volume())
-                            .toList(),
-                    restores.stream()
-                            .map(planned -> "repository " + planned.restore().repository())
+                            .map(planned -> planned.restore().repository())
+                            .distinct()
                             .toList());
         }
 
         static LockSet repository(String name) {
-            return new LockSet(List.of(), List.of("repository " + name));
+            return new LockSet("a verification", List.of(), List.of(), List.of(name));
+        }
+
+        private static String wholeRepository(String name) {
+            return "repository " + name;
         }
 
         /**
@@ -64,33 +80,77 @@ final class Reservations {
         }
 
         static LockSet forSwapOf(Stream<String> volumes) {
-            return new LockSet(volumes.map(volume -> "swap " + volume).toList(), List.of());
+            List<String> names = volumes.toList();
+            return new LockSet(
+                    "a restore",
+                    names,
+                    names.stream().map(volume -> "swap " + volume).toList(),
+                    List.of());
         }
 
         private boolean conflictsWith(LockSet other) {
             return !Collections.disjoint(exclusive, other.exclusive)
-                    || !Collections.disjoint(exclusive, other.shared)
-                    || !Collections.disjoint(shared, other.exclusive);
+                    || locksRepositoryOf(other)
+                    || other.locksRepositoryOf(this);
+        }
+
+        private boolean locksRepositoryOf(LockSet other) {
+            return other.repositories.stream().map(LockSet::wholeRepository).anyMatch(exclusive::contains);
+        }
+
+        private String describe(Predicate<String> isVisible) {
+            List<String> visible = names.stream().filter(isVisible).toList();
+            return work
+                    + (visible.isEmpty() ? "" : " of " + String.join(", ", visible))
+                    + (repositories.isEmpty() ? "" : " (repository " + String.join(", ", repositories) + ")");
         }
     }
 
     final class Reservation implements AutoCloseable {
         private final LockSet locks;
+        private volatile boolean givesWay;
+        private volatile boolean closed;
 
         private Reservation(LockSet locks) {
             this.locks = locks;
         }
 
+        /** Stops blocking the work of other repositories. For a backup that has read its data, and only waits for its storage. */
+        void giveWay() {
+            givesWay = true;
+        }
+
+        boolean isClosed() {
+            return closed;
+        }
+
+        List<String> repositories() {
+            return locks.repositories();
+        }
+
+        private boolean blocks(LockSet wanted) {
+            boolean mayPass = givesWay && Collections.disjoint(repositories(), wanted.repositories());
+            return !mayPass && locks.conflictsWith(wanted);
+        }
+
         @Override
         public void close() {
+            closed = true;
             synchronized (Reservations.this) {
                 held.remove(this);
             }
         }
     }
 
-    synchronized boolean isFree(LockSet locks) {
-        return held.stream().noneMatch(other -> other.locks.conflictsWith(locks));
+    private synchronized Optional<LockSet> blocker(LockSet locks) {
+        return held.stream()
+                .filter(other -> other.blocks(locks))
+                .map(other -> other.locks)
+                .findFirst();
+    }
+
+    boolean isFree(LockSet locks) {
+        return blocker(locks).isEmpty();
     }
 
     synchronized Optional<Reservation> tryReserve(LockSet locks) {
@@ -103,20 +163,34 @@ final class Reservations {
 
     synchronized long sharedLockCount(String repository) {
         return held.stream()
-                .filter(other -> other.locks.shared().contains("repository " + repository))
+                .filter(other -> other.repositories().contains(repository))
                 .count();
     }
 
     Reservation reserve(LockSet locks, Operation operation) throws StatusException, InterruptedException {
+        return reserve(locks, operation, false);
+    }
+
+    /** Waits for the locks. Only an admin learns the names of volumes and services other than those in {@code locks}. */
+    Reservation reserve(LockSet locks, Operation operation, boolean admin)
+            throws StatusException, InterruptedException {
+        long deadline = System.nanoTime() + BackupLimits.QUEUE_TIMEOUT.toNanos();
+        List<String> repositories = operation.existing(locks.repositories());
+        String reported = "another backup operation";
         var reservation = tryReserve(locks);
-        if (reservation.isEmpty()) {
-            operation.reportStep("Waiting for another backup operation");
+        while (reservation.isEmpty()) {
+            String awaited = blocker(locks)
+                    .map(other -> other.describe(name -> admin || locks.names().contains(name)))
+                    .orElse(reported);
+            if (!awaited.equals(reported)) {
+                operation.reportStep("Waiting for " + awaited);
+                reported = awaited;
+            }
+            operation.sleepBeforeNextPoll(deadline, awaited + " is still running; try again later");
+            operation.requireNotRemoved(repositories);
+            reservation = tryReserve(locks);
         }
-        for (long deadline = System.nanoTime() + BackupLimits.QUEUE_TIMEOUT.toNanos();
-                reservation.isEmpty();
-                reservation = tryReserve(locks)) {
-            operation.sleepBeforeNextPoll(deadline, "another backup operation is still running; try again later");
-        }
+        operation.hold(reservation.get());
         return reservation.get();
     }
 }

@@ -51,6 +51,7 @@ public final class Restic {
     private final ResticAccess access;
     private final ResticLimits limits;
     private final ResticProcess transfer;
+    private final Optional<String> excluded;
 
     private enum Source {
         /** Files are skipped if their inode and times are those in the last snapshot of the same paths. */
@@ -79,23 +80,29 @@ public final class Restic {
     }
 
     Restic(ResticAccess access, ResticLimits limits) {
-        this(new ResticProcess(access, limits.transfer()), limits);
+        this(new ResticProcess(access, limits.transfer()), limits, Optional.empty());
     }
 
-    private Restic(ResticProcess transfer, ResticLimits limits) {
+    private Restic(ResticProcess transfer, ResticLimits limits, Optional<String> excluded) {
         this.access = transfer.access();
         this.limits = limits;
         this.transfer = transfer;
+        this.excluded = excluded;
+    }
+
+    /** Backups leave out the files whose names match the glob pattern. */
+    public Restic excluding(String pattern) {
+        return new Restic(transfer, limits, Optional.of(pattern));
     }
 
     /** Keeps restic's cache in the directory. Do not verify data with it: the cache may have what the repository has lost. */
     public Restic withCache(Path directory) {
-        return new Restic(transfer.withCache(directory), limits);
+        return new Restic(transfer.withCache(directory), limits, excluded);
     }
 
     /** Reports roughly how many bytes a long command has processed. The listener must not block. */
     public Restic withProgress(LongConsumer listener) {
-        return new Restic(transfer.withProgress(listener), limits);
+        return new Restic(transfer.withProgress(listener), limits, excluded);
     }
 
     /** Validates the settings and opens the repository. Unless {@code readOnly}, it creates a missing repository or node key. */
@@ -208,6 +215,7 @@ public final class Restic {
             throws IOException, InterruptedException {
         var arguments = new ArrayList<>(List.of("backup", "--force=" + (source != Source.CHANGED_FILES)));
         tags.forEach(tag -> arguments.add("--tag=" + tag));
+        excluded.ifPresent(pattern -> arguments.add("--exclude=" + pattern));
         arguments.add("--");
         var exit =
                 runWithLock(process, join(arguments, names), output -> BackupOutput.read(output, process.progress()));
