@@ -62,7 +62,7 @@ final class StandbyWarnings {
                 + failover
                 + ", and writes since the last copy are lost. "
                 + (policy.lease()
-                        ? "Its writers stop while their node cannot reach a quorum of managers"
+                        ? "Its writers stop while their node cannot reach the leader, or the managers have no quorum"
                         : "Without a lease, an isolated node may keep writing to the old copy");
     }
 

@@ -66,10 +66,6 @@ public record Problem(
         return new Problem(kind, id, other, severity, subject, stack, message, remedy, since);
     }
 
-    Problem withRemedy(Remedy other) {
-        return new Problem(kind, id, occurrence, severity, subject, stack, message, other, since);
-    }
-
     Problem withSince(Instant start) {
         return new Problem(kind, id, occurrence, severity, subject, stack, message, remedy, Optional.of(start));
     }

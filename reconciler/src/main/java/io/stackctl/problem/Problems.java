@@ -154,11 +154,6 @@ public final class Problems {
     }
 
     /** Does nothing unless the problem is active. */
-    void replaceRemedy(ProblemKind kind, String id, Remedy remedy) {
-        String key = kind.key(id);
-        active.replaceAll(problem -> problem.key().equals(key) ? problem.withRemedy(remedy) : problem);
-    }
-
     void addUnresolved(ProblemKind kind, String id) {
         unresolved.add(kind.key(id));
     }

@@ -4,10 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.ServiceId;
-import io.stackctl.cluster.Task;
 import io.stackctl.cluster.standby.StandbyState;
-import io.stackctl.standby.GroupMember;
 import io.stackctl.standby.PromotionRules;
 import io.stackctl.standby.StandbyGroup;
 import io.stackctl.standby.StandbyGroups;
@@ -16,10 +13,7 @@ import io.stackctl.standby.StandbyStatus;
 import io.stackctl.standby.StandbyTargets;
 import io.stackctl.standby.StandbyText;
 import io.stackctl.storage.VolumeRemedies;
-import io.stackctl.volume.VolumeMount;
-import io.stackctl.volume.VolumeReasons;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** Finds standbys that could not take over, and reports those that have. */
@@ -65,43 +59,21 @@ final class StandbyProblems {
     private void checkLostSource(StandbyGroup group) {
         Optional<String> cause = PromotionRules.againstAutomatic(state, targets, group, now)
                 .or(() -> group.standby().failureOf(StandbyState.Step.PROMOTION).map(StandbyState.Failure::error));
-        if (group.policy().automatic() && cause.isEmpty()) {
-            announceFailover(group);
-        }
+
         if (!group.policy().automatic() || cause.isEmpty()) {
             found.addUnresolved(ProblemKind.STANDBY, group.name());
             return;
         }
         Remedy remedy = group.standby().copy().isPresent()
-                ? Remedy.run("bring its node back, or run", "volume", "promote", group.name())
+                ? Remedy.run(
+                        "bring its node back, or give up the writes since the last copy with",
+                        "volume",
+                        "promote",
+                        group.name())
                 : Remedy.of("bring its node back, or restore a backup");
         // Another occurrence, so that a webhook that knows of the stale copy also learns of the outage.
         found.add(problem(group, Problem.Severity.CRITICAL, "does not fail over: " + cause.get(), remedy)
                 .withOccurrence(1));
-    }
-
-    /** The waiting tasks' own advice is a manual promotion, because the scheduler does not know the policy. */
-    private void announceFailover(StandbyGroup group) {
-        var target = new NodeId(group.completeCopy().orElseThrow().node());
-        var remedy = Remedy.of("no action is needed: its standby on node " + VolumeReasons.name(state, target)
-                + " takes over after " + group.policy().nodeWait().toSeconds()
-                + " s without contact, once any leases have expired");
-        List<String> volumes = group.names();
-        for (GroupMember member : group.members()) {
-            ServiceId service = member.key().service();
-            for (Task task : state.tasks().of(service)) {
-                if (task.volumeWait().isPresent() && belongsTo(member, task, volumes)) {
-                    found.replaceRemedy(ProblemKind.VOLUME_WAIT, VolumeProblems.waitId(service, task.slot()), remedy);
-                }
-            }
-        }
-    }
-
-    /** Each replica may have its own group. A member without volumes only follows a peer. */
-    private static boolean belongsTo(GroupMember member, Task task, List<String> volumes) {
-        return member.mounts().isEmpty()
-                || VolumeMount.of(member.spec(), task.slot()).stream()
-                        .anyMatch(mount -> volumes.contains(mount.name()));
     }
 
     private void checkCopy(StandbyGroup group) {

@@ -67,7 +67,7 @@ public final class VolumeProblems {
         return new Problem(ProblemKind.RESTORE_STALLED, id, Problem.Severity.CRITICAL, volume, stack, message, remedy);
     }
 
-    static String waitId(ServiceId service, Slot slot) {
+    private static String waitId(ServiceId service, Slot slot) {
         return service.value() + "/" + slot.suffix();
     }
 

@@ -14,6 +14,7 @@ import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Placements;
 import io.stackctl.schedule.Scheduler;
+import io.stackctl.standby.DueFailovers;
 import io.stackctl.standby.StandbyCapacity;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeScheduler;
@@ -47,10 +48,11 @@ final class Placer implements Stage {
         var byVolumes = candidates.stream()
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))
                         || draft.volumes().isGrouped(draft.state(), draft.spec(candidate.service()))));
+        var failovers = DueFailovers.of(draft.state(), draft.now());
         byVolumes.getOrDefault(true, List.of()).stream()
                 .sorted(Comparator.comparing(candidate -> draft.spec(candidate.task()), VolumeScheduler.ORDER))
                 .takeWhile(_ -> !draft.reachedChangeLimit())
-                .forEach(candidate -> placeWithVolumes(draft, loads, candidate));
+                .forEach(candidate -> placeWithVolumes(draft, loads, failovers, candidate));
         // Only now, so that a standby that still waits cannot take the room of one that was promoted.
         StandbyCapacity.reserve(draft.state(), loads);
         var others = byVolumes.getOrDefault(false, List.of());
@@ -162,7 +164,8 @@ final class Placer implements Stage {
         }
     }
 
-    private static void placeWithVolumes(TickDraft draft, NodeLoads loads, Candidate candidate) {
+    private static void placeWithVolumes(
+            TickDraft draft, NodeLoads loads, DueFailovers failovers, Candidate candidate) {
         var task = candidate.task();
         candidate.predecessors().forEach(loads::remove);
         var decision = draft.volumes().place(draft.state(), loads, task.spec(), task.slot());
@@ -176,7 +179,11 @@ final class Placer implements Stage {
                         loads,
                         candidate,
                         draft.volumes().onlyNode(draft.state(), draft.spec(task), task.slot()))) {
-                    markPending(draft, candidate.service(), task, reason);
+                    markPending(
+                            draft,
+                            candidate.service(),
+                            task,
+                            failovers.reasonFor(task).orElse(reason));
                 }
             }
         }

@@ -128,7 +128,13 @@ public record Promotion(List<LocalVolume> volumes) {
     public List<Change> cancel(String error, Instant now) {
         return StandbyOperations.edit(
                 withTransfer(Optional.empty()),
-                standby -> StandbyOperations.failed(standby, StandbyState.Step.PROMOTION, to(), error, now)
+                standby -> StandbyOperations.failed(
+                                standby,
+                                standby.failureOf(StandbyState.Step.PROMOTION),
+                                StandbyState.Step.PROMOTION,
+                                to(),
+                                error,
+                                now)
                         .withPromotion(Optional.empty()));
     }
 

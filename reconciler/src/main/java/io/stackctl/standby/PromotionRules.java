@@ -87,7 +87,7 @@ public final class PromotionRules {
             risk = promotion.unfencedWriter(state);
         }
         if (risk.isPresent()) {
-            return new Outcome.Refused(risk.get() + "; to continue with the data from "
+            return new Outcome.Refused(risk.get() + "; to give up later writes and continue with the data from "
                     + StandbyText.time(promotion.copy().dataAt()) + " anyway, use --force");
         }
         return new Outcome.Accepted(promotion.begin(state, false, requiresLeases, id, now));
@@ -112,8 +112,8 @@ public final class PromotionRules {
         }
         if (promotion.copy().outdated()
                 || (group.isPresent() && group.get().completeCopy().isEmpty())) {
-            return Optional.of(
-                    "a volume was added, moved, imported or restored after the standby of " + name + " was copied");
+            return Optional.of("a volume was added, moved, imported or restored after the standby of " + name
+                    + " was copied, or that copy is missing or damaged");
         }
         if (group.isPresent() && !new StandbyTargets(state).isEligible(group.get(), promotion.to())) {
             return Optional.of(StandbyText.cannotRun(state, promotion.to()));

@@ -14,7 +14,7 @@ public final class StandbyLimits {
 
     static final int MAX_ERROR_LENGTH = 400;
 
-    private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(5);
+    static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(5);
     private static final int MAX_DOUBLINGS = 4;
 
     /** Higher, because each attempt may stop the service. */

@@ -83,12 +83,59 @@ public final class StandbyOperations {
             return UNCHANGED;
         }
         Step step = copying ? Step.COPY : Step.SWITCHOVER;
-        return new Outcome.Accepted(edit(group.get().volumes(), standby -> failed(standby, step, to, error, now)));
+        StandbyState before = group.get().standby();
+        // Only one failure is stored, so copies and switchovers that both keep failing continue each other's count.
+        Optional<StandbyState.Failure> previous = copying && mayRepeatFailedCopy(group.get())
+                ? before.failureOf(Step.COPY).or(() -> before.failureOf(Step.SWITCHOVER))
+                : before.failureDelaying(step);
+        return new Outcome.Accepted(
+                edit(group.get().volumes(), standby -> failed(standby, previous, step, to, error, now)));
     }
 
-    static StandbyState failed(StandbyState standby, Step step, NodeId node, String error, Instant now) {
-        int count =
-                standby.failureDelaying(step).map(StandbyState.Failure::count).orElse(0) + 1;
+    /** False if a copy has succeeded since the last failure, or if the attempt began too soon after it was due to be a retry. */
+    private static boolean mayRepeatFailedCopy(StandbyGroup group) {
+        StandbyState standby = group.standby();
+        if (standby.copy().isEmpty() || standby.failure().isEmpty()) {
+            return true;
+        }
+        Instant dataAt = standby.copy().get().dataAt();
+        Instant firstRetry = dataAt.plus(group.policy().interval()).plus(StandbyLimits.FIRST_RETRY_DELAY);
+        return dataAt.isBefore(standby.failure().get().at())
+                && !standby.attempt().orElseThrow().startedAt().isBefore(firstRetry);
+    }
+
+    /**
+     * Records that the copy is missing or damaged, unless a newer one has replaced it. It stays recorded, so that its remains are
+     * kept, and a forced promotion can use it if its disk was only unmounted.
+     */
+    public static Outcome recordUnusable(ClusterState state, String copyId, String error, Instant now) {
+        List<LocalVolume> volumes = state.volumes()
+                .values()
+                .filter(volume -> !volume.hasTransferOrRestore())
+                .filter(volume -> volume.standby()
+                        .flatMap(StandbyState::copy)
+                        .filter(copy -> copy.id().equals(copyId))
+                        .isPresent())
+                .toList();
+        return new Outcome.Accepted(edit(volumes, standby -> {
+            StandbyState.Copy copy = standby.copy().orElseThrow();
+            StandbyState marked =
+                    standby.withCopy(Optional.of(new StandbyState.Copy(copyId, copy.node(), copy.dataAt(), true)));
+            // A copy in progress is the repair, and a failure would cancel it.
+            return standby.attempt().isPresent()
+                    ? marked
+                    : failed(marked, standby.failureOf(Step.COPY), Step.COPY, new NodeId(copy.node()), error, now);
+        }));
+    }
+
+    static StandbyState failed(
+            StandbyState standby,
+            Optional<StandbyState.Failure> previous,
+            Step step,
+            NodeId node,
+            String error,
+            Instant now) {
+        int count = previous.map(StandbyState.Failure::count).orElse(0) + 1;
         var failure = new StandbyState.Failure(step, node.value(), now, count, summary(error));
         return standby.withAttempt(Optional.empty()).withFailure(Optional.of(failure));
     }
@@ -134,6 +181,16 @@ public final class StandbyOperations {
             return UNCHANGED;
         }
         return new Outcome.Accepted(new Promotion(VolumeOperations.of(state, install.transfer())).cancel(error, now));
+    }
+
+    /** Like {@link #failPromotion}, if the node has found the copy missing or damaged. */
+    public static Outcome rejectCopy(ClusterState state, Install install, String error, Instant now) {
+        if (!StandbyWork.dueInstalls(state).contains(install)) {
+            return UNCHANGED;
+        }
+        List<Change> canceled = new Promotion(VolumeOperations.of(state, install.transfer())).cancel(error, now);
+        // These changes replace the same volumes' records, so they include the cancellation.
+        return recordUnusable(state.with(canceled), install.copy(), error, now);
     }
 
     static List<Change> edit(List<LocalVolume> volumes, UnaryOperator<StandbyState> edit) {

@@ -37,7 +37,7 @@ public record StandbyStatus(
         READY,
         /** The copy is older than {@code max_age}. */
         STALE,
-        /** A volume was added, moved, imported or restored after the copy. */
+        /** A volume was added, moved, imported or restored after the copy, or the copy is missing or damaged. */
         OUTDATED,
         /** The copy's node is down, or cannot run the services. */
         UNAVAILABLE,

@@ -50,7 +50,8 @@ public final class SurvivingStandby {
         var node = new NodeId(
                 volume.standby().flatMap(StandbyState::copy).orElseThrow().node());
         String onNode = "--node " + VolumeRemedies.nodeArgument(state, node) + " " + volume.name();
-        String promote = "use it with `stackctl volume promote " + volume.name() + (force ? " --force" : "") + "`";
+        String promote = "give up the writes since its copy and use it with `stackctl volume promote " + volume.name()
+                + (force ? " --force" : "") + "`";
         if (volume.copies().containsKey(node)) {
             return promote
                     + ". Deleting the standby instead deletes the old copy on its node first, so save that with `stackctl volume export "

@@ -375,6 +375,10 @@ public final class VolumeOperations {
             return refused(VolumeReasons.restoreInProgress(
                     volume.name(), volume.restores().getFirst()));
         }
+        if (volume.standby().flatMap(StandbyState::promotion).isPresent()) {
+            return refused(VolumeReasons.transferInProgress(
+                            state, volume.name(), volume.transfer().orElseThrow()) + "; wait until that has finished");
+        }
         return refused(VolumeReasons.transferInProgress(
                         state, volume.name(), volume.transfer().orElseThrow())
                 + "; wait until the transfer has finished. An interrupted transfer expires after "

@@ -42,12 +42,18 @@ public final class VolumeReasons {
         StandbyState standby =
                 state.volumes().get(volume).flatMap(LocalVolume::standby).orElse(StandbyState.EMPTY);
         if (standby.copy().isPresent()) {
-            String promote = "use its standby with `stackctl volume promote " + volume + "`";
+            String promote = standby.copy().get().outdated()
+                    ? "give up the current data: " + restoreHint(state, volume, name)
+                            + "try its outdated standby with `stackctl volume promote " + volume + " --force`"
+                    : "give up the writes since its standby's last copy with `stackctl volume promote " + volume + "`";
             if (found.isEmpty()) {
                 return prefix + ", which was removed from the cluster; " + promote;
             }
             if (found.get().status().state() != Node.State.READY) {
                 return prefix + ", which is down; bring the node back, or " + promote;
+            }
+            if (found.get().description().engine().isEmpty()) {
+                return prefix + ", whose engine does not respond; start the engine";
             }
             if (found.get().availability() == Node.Availability.DRAIN
                     && standby.failure().isEmpty()) {
@@ -131,6 +137,13 @@ public final class VolumeReasons {
     }
 
     static String transferInProgress(ClusterState state, String volume, LocalVolume.Transfer transfer) {
+        if (state.volumes()
+                .get(volume)
+                .flatMap(LocalVolume::standby)
+                .flatMap(StandbyState::promotion)
+                .isPresent()) {
+            return "volume " + volume + " is failing over to its standby on node " + name(state, transfer.to());
+        }
         return "volume " + volume + " is being "
                 + transfer.from()
                         .map(from -> "moved from node " + name(state, from))
@@ -170,7 +183,7 @@ public final class VolumeReasons {
                         .anyMatch(status -> status.subject().kind() == BackupStatus.Kind.VOLUME
                                 && status.subject().name().equals(volume)
                                 && status.lastSuccess().isPresent())
-                ? "run `stackctl backup restore " + from + volume + "`, or "
+                ? "go back to its last backup with `stackctl backup restore " + from + volume + "`, or "
                 : "";
     }
 

@@ -3,6 +3,7 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -103,6 +104,81 @@ class VolumeRemediesTest {
         assertThat(a.good("volume move --use-existing " + data + " b")).contains("no longer see the data on node a");
         loseVolume();
         assertThat(a.good("volume forget " + data)).contains("without this data");
+    }
+
+    @Test
+    void aRefusedMoveBackSaysWhatEachRemedyGivesUp() throws IOException {
+        b.volumes.write(data, "old");
+        a.good(deployment(service("db", "data:/data, logs:/logs", "")));
+        a.good("volume move " + data + " a");
+        a.volumes.write(data, "new");
+        assertThat(a.refused("volume move " + data + " b"))
+                .contains("an old copy", "give up the current data")
+                .doesNotContain("restart");
+        a.good("volume move --replace " + data + " b");
+        assertThat(b.dataOf(db)).isEqualTo("new");
+    }
+
+    /** Returns the directory of the standby's copies, which are on the manager. */
+    private Path deployWithStandby() throws IOException {
+        b.volumes.write(data, "b");
+        a.good(a.deployment(
+                stack,
+                "services: {" + service("db", "data:/data", "")
+                        + "}\nvolumes: {data: {x-standby: {interval: 1h, lease: false}}}"));
+        awaitStandby("ready");
+        return Path.of(a.path("stackctl-standby"), a.daemon.id(), data);
+    }
+
+    private void awaitStandby(String state) {
+        a.await("volume inspect -f {{.Standby.State}} " + data, state);
+    }
+
+    @Test
+    void thePromotionOfAnUnusedStandbyReportsSuccess() throws IOException {
+        deployWithStandby();
+        a.good("rm " + stack);
+        assertThat(a.good("volume promote --force " + data)).contains("Promoted the standby of " + data + " on node a");
+        a.good(database(""));
+        assertThat(a.dataOf(db)).isEqualTo("b");
+    }
+
+    @Test
+    void aDamagedStandbyIsNotReady() throws IOException {
+        Files.delete(deployWithStandby().resolve("a/data/rows"));
+        loseVolume();
+        assertThat(a.refused("volume promote " + data)).contains("not promoted", "is damaged");
+        assertThat(a.good("volume inspect -f {{.Standby.State}} " + data)).startsWith("outdated");
+    }
+
+    @Tag("cluster")
+    @Test
+    void aDeletedStandbyIsNoticedAndCopiedAgain() throws IOException {
+        Path copies = deployWithStandby();
+        a.daemon.stop();
+        Files.move(copies, Path.of(a.path("deleted")));
+        a.daemon.start();
+        awaitStandby("outdated");
+        awaitStandby("ready");
+        assertThat(copies.resolve("a/data/rows")).hasContent("b");
+    }
+
+    @Test
+    void aHostDirectoryIsReattachedOnlyWhereItExists() throws IOException {
+        Path directory = Path.of(b.path("orders"));
+        String file =
+                "services: {db: {<<: *app, volumes: ['%s:/data'], labels: {io.stackctl.data-directory.db: '%<s'}}}"
+                        .formatted(directory);
+        a.good(a.deployment(stack, file) + " --project");
+        String volume = stack + "_path.db";
+        RemedyHost other = a.containers(db).isEmpty() ? a : b;
+        String move = "volume move --use-existing " + volume + " " + other.daemon.id();
+
+        Files.deleteIfExists(directory);
+        assertThat(a.refused(move)).contains("has no directory " + directory);
+        Files.createDirectory(directory);
+        a.good(move);
+        assertThat(other.containers(db)).hasSize(1);
     }
 
     @Test

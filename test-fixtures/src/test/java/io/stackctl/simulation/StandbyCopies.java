@@ -39,6 +39,9 @@ final class StandbyCopies implements Invariant {
     /** The nodes on which every copy fails. */
     final Set<NodeId> broken = new TreeSet<>();
 
+    /** As when a container that is not a task mounts the volume. */
+    boolean switchoversFail;
+
     private final World world;
     private final DataStays disks;
     private final DataLedger ledger;
@@ -186,7 +189,8 @@ final class StandbyCopies implements Invariant {
 
     private void beginSwitchover(StandbyWork.Switchover move) {
         String id = world.leader.newId();
-        if (canCopy(move.volumes(), move.from(), move.to())
+        if (!switchoversFail
+                && canCopy(move.volumes(), move.from(), move.to())
                 && apply(VolumeOperations.beginMove(
                         state(), move.volumes().getFirst(), move.from(), move.to(), id, world.now))) {
             then(move.volumes(), () -> continueSwitchover(move, id));

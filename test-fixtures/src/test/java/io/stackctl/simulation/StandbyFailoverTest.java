@@ -453,6 +453,51 @@ class StandbyFailoverTest {
     }
 
     @Test
+    void copiesKeepTheirIntervalWhileADrainWaits() {
+        steps.deploy(MANUAL);
+        NodeId home = home();
+        copies().switchoversFail = true;
+        steps.accepted(new OperatorCommand.Drain(number(home), true));
+        for (int second = 0; second < 200; second++) {
+            pass(1);
+            assertThat(status().dataAt().orElseThrow()).isAfter(steps.world.now.minusSeconds(20));
+        }
+        assertThat(home()).isEqualTo(home);
+
+        copies().broken.add(status().node().orElseThrow());
+        pass(15);
+        copies().broken.clear();
+        pass(30);
+        assertThat(status().dataAt().orElseThrow()).isAfter(steps.world.now.minusSeconds(30));
+        copies().switchoversFail = false;
+        pass(200);
+    }
+
+    @Test
+    void aWaitingTaskSaysWhenItsStandbyTakesOver() {
+        steps.deploy(AUTO + ";wait=50s");
+        loseSource(90);
+        var reasons = new TreeSet<String>();
+        for (int second = 0; second < 70; second++) {
+            pass(1);
+            steps.world.tasks().forEach(task -> task.volumeWait().ifPresent(reasons::add));
+        }
+        assertThat(String.join("\n", reasons))
+                .contains("takes over about 50 s after", "is failing over")
+                .doesNotContain("volume promote", "being moved");
+    }
+
+    @Test
+    void aFailoverIsNoLongerAnnouncedOnceItsTargetIsLost() {
+        steps.deploy(AUTO + ";wait=120s");
+        loseSource(100);
+        pass(45);
+        steps.accepted(new OperatorCommand.NodeDown(number(status().node().orElseThrow()), 50));
+        pass(30);
+        assertThat(remedies(ProblemKind.VOLUME_WAIT)).singleElement().asString().startsWith("bring the node back");
+    }
+
+    @Test
     void copiesAndSwitchoversThatBothFailBackOff() {
         steps.deploy(MANUAL);
         copies().broken.addAll(steps.world.agents.keySet());

@@ -23,7 +23,7 @@ public record StandbyState(
      *
      * @param id shared by the volumes that were copied at the same instant
      * @param dataAt the copy has every write before this time
-     * @param outdated whether the volume has been restored, imported or moved since
+     * @param outdated whether the volume has been restored, imported or moved since, or the copy was found missing or damaged
      */
     public record Copy(String id, String node, Instant dataAt, boolean outdated) {}
 
@@ -79,9 +79,9 @@ public record StandbyState(
         return failure.filter(last -> last.step() == step);
     }
 
-    /** Copies and switchovers share one backoff, or their failures would reset each other's. Neither delays a promotion. */
+    /** A failed copy also delays a switchover, which needs the same nodes. Nothing else delays another kind of step. */
     public Optional<Failure> failureDelaying(Step step) {
-        return failure.filter(last -> (last.step() == Step.PROMOTION) == (step == Step.PROMOTION));
+        return failure.filter(last -> last.step() == step || (last.step() == Step.COPY && step == Step.SWITCHOVER));
     }
 
     public boolean hasCopyOn(String node) {

@@ -45,7 +45,7 @@ public final class TransferProgress implements VolumeClient.Progress, AutoClosea
     public ClusterException withRecoveryHint(ClusterException failure, String volume) {
         return withHint(
                 failure,
-                "The transfer did not finish. The services restart within a minute with a complete"
+                "The transfer did not finish. Any services that it stopped restart within a minute with a complete"
                         + " copy; check it with: stackctl volume ls --filter name=" + volume);
     }
 

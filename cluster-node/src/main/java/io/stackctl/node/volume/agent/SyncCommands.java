@@ -13,6 +13,7 @@ import io.stackctl.node.volume.sync.SyncSource;
 import io.stackctl.node.volume.sync.SyncStore;
 import io.stackctl.node.volume.sync.SyncTarget;
 import io.stackctl.node.volume.sync.SyncTunnel;
+import io.stackctl.node.volume.sync.UnusableCopy;
 import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.SyncCommand;
@@ -38,7 +39,7 @@ public record SyncCommands(
     /** The names that the command must lock, in the order in which to lock them. */
     static List<String> locks(SyncCommand command) {
         var names = new TreeSet<String>();
-        if (!command.hasSend()) {
+        if (!command.hasSend() && !command.hasCheck()) {
             command.getVolumesList().forEach(name -> names.add(name + " (synced copy)"));
         }
         if (command.hasInstall()) {
@@ -70,6 +71,7 @@ public record SyncCommands(
                     store.discard(name);
                 }
             }
+            case CHECK -> UnusableCopy.throwIfMissing(store, volumes, command.getCheck());
             case KIND_NOT_SET -> throw new IOException("the daemon is too old for this operation; upgrade it");
         }
     }

@@ -8,10 +8,13 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.volume.mirror.CopyFailure;
+import io.stackctl.node.volume.sync.UnusableCopy;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;
 import io.stackctl.wire.proto.VolumeCommand;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -124,6 +127,7 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
                     if (command.getList().getIntact()) {
                         requireIntact(command.getList().getNamesList());
                     }
+                    requireOnHost(command.getList().getHostDirectoriesList());
                     access.list(command.getList());
                 }
                 case READ -> access.read(command.getRead());
@@ -145,6 +149,7 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
             return ExecOutput.newBuilder()
                     .setRefused(String.valueOf(failure.getMessage()))
                     .setSyncImpossible(command.hasSync() && failure instanceof CopyFailure)
+                    .setCopyUnusable(failure instanceof UnusableCopy)
                     .build();
         }
     }
@@ -174,6 +179,14 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
                     used.condition(name).blockingReason(name, runtime.describe().hostname());
             if (blockingReason.isPresent()) {
                 throw new IOException(blockingReason.get());
+            }
+        }
+    }
+
+    private static void requireOnHost(List<String> directories) throws IOException {
+        for (String directory : directories) {
+            if (Files.notExists(Path.of(directory))) {
+                throw new IOException("the host has no directory " + directory + "; copy the data there first");
             }
         }
     }

@@ -2,7 +2,9 @@ package io.stackctl.node.volume.manager;
 
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.volume.VolumeOperations;
@@ -38,6 +40,34 @@ record LiveMove(
                         (state, now) -> VolumeOperations.beginMove(state, volumes.getFirst(), from, to, newId(), now))
                 .dryRun()
                 .applyAndAwait(loop, publisher);
+    }
+
+    boolean hasStandbyElsewhere() {
+        return publisher
+                .state()
+                .volumes()
+                .get(volumes.getFirst())
+                .flatMap(LocalVolume::standby)
+                .flatMap(StandbyState::copy)
+                .filter(copy -> !copy.node().equals(to.value()))
+                .isPresent();
+    }
+
+    /** Makes the long first pass, beside which the standby may be updated. */
+    void copyBulk(long expectedBytes) throws StatusException, InterruptedException {
+        requireAllowed();
+        client.reportStep(
+                "Making a first copy of " + String.join(", ", volumes) + " while its standby stays up to date");
+        try {
+            new VolumeSync(publisher.state(), nodes, client, volumes, from, to)
+                    .run(newId(), SyncSend.Pass.PRELIMINARY, expectedBytes, () -> {
+                        client.check();
+                        requireUndisturbed();
+                    });
+        } catch (SyncImpossible impossible) {
+            // The source may have room for only one mirror.
+            client.warn("trying again without updating the standby: " + Refusals.reason(impossible));
+        }
     }
 
     /** Copies for as long as that shortens the last pass. Changes neither the cluster state nor a volume. */

@@ -4,6 +4,7 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.standby.StandbyOperations;
@@ -13,8 +14,10 @@ import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.PromoteVolumeRequest;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 /** Serves {@code volume promote}. It begins the promotion and reports its result; {@link StandbyScheduler} carries it out. */
@@ -22,32 +25,35 @@ record ManualPromotion(Publisher publisher, ControlLoop loop, ClientProgress cli
     void run(PromoteVolumeRequest request) throws StatusException, InterruptedException {
         String name = Refusals.requireValidName(request.getName());
         String id = UUID.randomUUID().toString();
-        ClusterState before = publisher.state();
-        new ChangeVolumes(
-                        "promote the standby of volume " + name,
-                        (state, now) -> StandbyOperations.beginPromotion(state, name, request.getForce(), id, now))
+        var plannedOn = new AtomicReference<>(publisher.state());
+        new ChangeVolumes("promote the standby of volume " + name, (state, now) -> {
+                    plannedOn.set(state);
+                    return StandbyOperations.beginPromotion(state, name, request.getForce(), id, now);
+                })
                 .applyAndAwait(loop, publisher);
+        ClusterState before = Objects.requireNonNull(plannedOn.get());
+        LocalVolume original = before.volumes().get(name).orElseThrow();
+        StandbyState.Copy copy = original.standby().flatMap(StandbyState::copy).orElseThrow();
+        var target = new NodeId(copy.node());
         client.reportStep(
                 "Promoting the standby of " + name + " once its tasks have stopped or their leases have expired");
         awaitEnd(name);
 
         ClusterState after = publisher.state();
         Optional<StandbyStatus> status = status(after, name);
-        Optional<StandbyStatus.Failover> failover = status.flatMap(StandbyStatus::lastFailover);
-        if (failover.isEmpty() || failover.equals(status(before, name).flatMap(StandbyStatus::lastFailover))) {
+        // The location decides, because a volume that no service uses keeps no record of its failover.
+        if (!isOn(after, name, target)) {
             throw Refusals.refused("the standby of volume " + name + " was not promoted: "
                     + status.map(StandbyStatus::error)
                             .filter(error -> !error.isEmpty())
                             .orElse("the promotion was canceled"));
         }
-        NodeId target = failover.get().to();
-        List<String> group = status.orElseThrow().group();
-        List<String> volumes = group.stream()
-                .filter(other -> after.volumes().get(other).orElseThrow().isOn(target))
-                .toList();
+        List<String> group = status.map(StandbyStatus::group).orElseGet(() -> volumesIn(before, copy));
+        List<String> volumes =
+                group.stream().filter(other -> isOn(after, other, target)).toList();
         client.reportCommitted("Promoted the standby of " + String.join(", ", volumes) + " on node "
                 + VolumeReasons.name(after, target) + ", with the data of "
-                + failover.get().dataAt().truncatedTo(ChronoUnit.SECONDS));
+                + copy.dataAt().truncatedTo(ChronoUnit.SECONDS));
         if (volumes.size() < group.size()) {
             throw Refusals.refused(group.stream()
                     .filter(other -> !volumes.contains(other))
@@ -55,10 +61,22 @@ record ManualPromotion(Publisher publisher, ControlLoop loop, ClientProgress cli
                     .collect(Collectors.joining("\n")));
         }
         var affected = new AffectedServices(publisher, client, target);
-        affected.find(before, volumes, failover.get().from());
+        affected.find(before, volumes, original.nodes().first());
         if (!request.getDetach()) {
             affected.awaitRunning();
         }
+    }
+
+    private static boolean isOn(ClusterState state, String name, NodeId node) {
+        return state.volumes().get(name).filter(volume -> volume.isOn(node)).isPresent();
+    }
+
+    private static List<String> volumesIn(ClusterState state, StandbyState.Copy copy) {
+        return state.volumes()
+                .values()
+                .filter(volume -> volume.standby().flatMap(StandbyState::copy).equals(Optional.of(copy)))
+                .map(LocalVolume::name)
+                .toList();
     }
 
     private static String leftBehind(ClusterState state, String volume, NodeId target) {

@@ -92,6 +92,9 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
                 requestNext();
                 if (output.hasRefused()) {
                     String reason = "node " + hostname + ": " + output.getRefused();
+                    if (output.getCopyUnusable()) {
+                        throw new CopyLost(reason);
+                    }
                     throw output.getSyncImpossible() ? new SyncImpossible(reason) : Refusals.refused(reason);
                 }
                 return output.hasExitCode() ? Optional.empty() : Optional.of(output);

@@ -4,6 +4,7 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.proto.EngineVolumeMessage;
@@ -41,7 +42,8 @@ public record NodeCopies(ClusterState state, NodeId node, SortedMap<String, Engi
             if (directory.isPresent()) {
                 throw Refusals.refused("volume " + name + " is the host directory "
                         + directory.get().getMountpoint()
-                        + ", which stackctl does not transfer; copy it with a tool such as rsync");
+                        + ", which stackctl does not transfer; stop its services, copy it with a tool such as rsync, and run `stackctl volume move --use-existing "
+                        + name + " " + VolumeRemedies.nodeArgument(state, node) + "`");
             }
         }
         var query = VolumeQuery.newBuilder()
@@ -88,7 +90,12 @@ public record NodeCopies(ClusterState state, NodeId node, SortedMap<String, Engi
     void requireNoData(String remedy) throws StatusException {
         for (var name : nonEmptyVolumes()) {
             if (!isIncomplete(name)) {
-                throw Refusals.refused("volume " + name + " on node " + hostname() + " is not empty; " + remedy);
+                boolean old = state.volumes()
+                        .get(name)
+                        .filter(known -> known.copies().get(node) == LocalVolume.Copy.RETIRED)
+                        .isPresent();
+                throw Refusals.refused("volume " + name + " on node " + hostname()
+                        + (old ? " is an old copy; " : " is not empty; ") + remedy);
             }
         }
     }

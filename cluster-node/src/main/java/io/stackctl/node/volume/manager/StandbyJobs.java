@@ -63,7 +63,11 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Opt
             kept = nodes.run(job.node(), command, whileTrue(wanted));
         } catch (StatusException | RuntimeException failure) {
             String error = report(subject, failure, wanted);
-            store("fail " + subject, (state, now) -> StandbyOperations.failPromotion(state, job, error, now));
+            store(
+                    "fail " + subject,
+                    (state, now) -> failure instanceof CopyLost
+                            ? StandbyOperations.rejectCopy(state, job, error, now)
+                            : StandbyOperations.failPromotion(state, job, error, now));
             return;
         }
         commit.applyAndAwait(loop, publisher);

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,10 @@ final class StandbyScheduler implements AutoCloseable {
     private final JobQueue<StandbyWork.Install> installs = new JobQueue<>();
     private final JobQueue<StandbyWork.Switchover> switchovers = new JobQueue<>();
     private final JobQueue<StandbyWork.CopyJob> copies = new JobQueue<>();
+
+    /** A full copy can take hours, so it does not count toward the limits of the updates. */
+    private final JobQueue<StandbyWork.CopyJob> fullCopies = new JobQueue<>();
+
     private String lastBug = "";
 
     StandbyScheduler(
@@ -83,19 +88,35 @@ final class StandbyScheduler implements AutoCloseable {
         Instant now = Collections.max(List.of(Instant.now(), state.at()));
         for (var job : installs.update(StandbyWork.dueInstalls(state))) {
             installs.tryStart(
-                    job, job.volumes(), List.of(job.node()), () -> jobs.install(job, () -> installs.isDue(job)));
+                    job,
+                    () -> reservations.tryReserve(job.volumes()),
+                    List.of(job.node()),
+                    () -> jobs.install(job, () -> installs.isDue(job)));
         }
         for (var job : switchovers.update(StandbyWork.dueSwitchovers(state, now))) {
             List<String> volumes = LiveMove.group(state, job.volumes().getFirst(), job.from());
             switchovers.tryStart(
                     job,
-                    volumes,
+                    () -> reservations.tryReserve(volumes),
                     List.of(job.from(), job.to()),
                     () -> jobs.switchOver(job, volumes, () -> switchovers.isDue(job)));
         }
-        for (var job : copies.update(StandbyWork.dueCopies(state, now))) {
-            copies.tryStart(
-                    job, job.volumes(), List.of(job.from(), job.to()), () -> jobs.copy(job, () -> copies.isDue(job)));
+        List<StandbyWork.CopyJob> due = StandbyWork.dueCopies(state, now);
+        startCopies(
+                jobs, copies, due.stream().filter(job -> job.keep().isPresent()).toList());
+        startCopies(
+                jobs,
+                fullCopies,
+                due.stream().filter(job -> job.keep().isEmpty()).toList());
+    }
+
+    private void startCopies(StandbyJobs jobs, JobQueue<StandbyWork.CopyJob> queue, List<StandbyWork.CopyJob> due) {
+        for (var job : queue.update(due)) {
+            queue.tryStart(
+                    job,
+                    () -> reservations.tryReserve(job),
+                    List.of(job.from(), job.to()),
+                    () -> jobs.copy(job, () -> queue.isDue(job)));
         }
     }
 
@@ -115,12 +136,16 @@ final class StandbyScheduler implements AutoCloseable {
             return due.contains(job);
         }
 
-        synchronized void tryStart(J job, List<String> volumes, List<NodeId> involved, StreamingCalls.Work work) {
+        synchronized void tryStart(
+                J job,
+                Supplier<Optional<SyncReservations.Reservation>> reserve,
+                List<NodeId> involved,
+                StreamingCalls.Work work) {
             if (running.size() >= VolumeLimits.MAX_STANDBY_JOBS
                     || involved.stream().anyMatch(this::isAtLimit)) {
                 return;
             }
-            Optional<SyncReservations.Reservation> reservation = reservations.tryReserve(volumes);
+            Optional<SyncReservations.Reservation> reservation = reserve.get();
             if (reservation.isEmpty()) {
                 return;
             }

@@ -58,8 +58,9 @@ final class SyncCleanup {
             Optional<AgentSession> session = nodes.syncSession(node);
             Set<String> retained = anyStandby ? StandbyWork.retainedOn(state, node) : Set.of();
             if (session.isPresent() && (requested.remove(node) || isDue(node, session.get(), retained))) {
-                Duration delay =
-                        sweep(node, retained) ? VolumeLimits.CLEANUP_INTERVAL : VolumeLimits.CLEANUP_RETRY_INTERVAL;
+                Duration interval =
+                        retained.isEmpty() ? VolumeLimits.CLEANUP_INTERVAL : VolumeLimits.STANDBY_CHECK_INTERVAL;
+                Duration delay = sweep(node, retained) ? interval : VolumeLimits.CLEANUP_RETRY_INTERVAL;
                 sweeps.put(node, new Sweep(session.get(), retained, System.nanoTime() + delay.toNanos()));
             }
         }
@@ -86,6 +87,7 @@ final class SyncCleanup {
             for (String name : nodes.run(node, SyncCommand.newBuilder().setList(true), inTime)) {
                 complete &= retained.contains(name) || discard(node, name, inTime);
             }
+            new StandbyPresence(publisher, loop, nodes).check(node, inTime);
             return complete;
         } catch (StatusException failure) {
             LOG.debug(

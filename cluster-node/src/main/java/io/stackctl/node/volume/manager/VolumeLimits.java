@@ -43,7 +43,7 @@ final class VolumeLimits {
     /** How often progress is reported. */
     static final Duration PROGRESS_INTERVAL = Duration.ofMillis(250);
 
-    /** How many standby copies may run at once. Switchovers and promotions each have the same limits, so copies cannot delay them. */
+    /** How many standby updates may run at once. Full copies, switchovers and promotions each have the same limits, apart from these. */
     static final int MAX_STANDBY_JOBS = 16;
 
     static final int MAX_STANDBY_JOBS_PER_NODE = 4;
@@ -62,6 +62,9 @@ final class VolumeLimits {
 
     /** How often a node is checked for unneeded synced copies although nothing has changed. */
     static final Duration CLEANUP_INTERVAL = Duration.ofHours(1);
+
+    /** The same for a node with standbys, which is also asked whether it still has them. */
+    static final Duration STANDBY_CHECK_INTERVAL = Duration.ofMinutes(1);
 
     static final Duration CLEANUP_RETRY_INTERVAL = Duration.ofSeconds(15);
 

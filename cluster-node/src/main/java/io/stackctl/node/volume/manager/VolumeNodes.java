@@ -47,6 +47,7 @@ public final class VolumeNodes {
     private static final int SYNC_FORMAT = 9;
 
     private static final int EXACT_SYNC_FORMAT = 10;
+    private static final int PRESENCE_CHECK_FORMAT = 10;
 
     private final Publisher publisher;
     private final AgentService agents;
@@ -225,6 +226,13 @@ public final class VolumeNodes {
             }
         }
         return names;
+    }
+
+    /** Whether the node's agent can confirm that it has a synced copy or a host directory. */
+    boolean checksPresence(NodeId node) {
+        return agents.session(node)
+                .filter(session -> session.maxLogFormat() >= PRESENCE_CHECK_FORMAT)
+                .isPresent();
     }
 
     boolean isConnected(NodeId node) {

@@ -29,6 +29,8 @@ import io.stackctl.wire.proto.VolumeWrite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -67,7 +69,8 @@ record VolumeTransfer(
         var source = VolumeReasons.name(state, from);
         if (!lookup.currentNodes().contains(from)) {
             throw Refusals.refused("the copy of volume " + name + " on node " + source
-                    + " is not the current one; make it" + " current with `stackctl volume move --use-existing " + name
+                    + " is not the current one; give up the current data and switch to this copy with `stackctl volume move --use-existing "
+                    + name
                     + " " + VolumeRemedies.nodeArgument(state, from) + "`");
         }
         if (from.equals(to)) {
@@ -75,14 +78,19 @@ record VolumeTransfer(
             return;
         }
         var volumes = LiveMove.group(state, name, from);
-        if (volumes.size() > 1) {
-            client.reportStep("Also moving " + String.join(", ", volumes.subList(1, volumes.size()))
-                    + ", which the same tasks mount");
-        }
+
         if (request.getUseExisting()) {
             useExisting(request, Optional.of(from), to, volumes);
         } else {
             copy(request, from, to, volumes);
+        }
+    }
+
+    /** Must follow the checks, because a client takes the first step to mean that the move has begun. */
+    private void reportGroup(List<String> volumes) throws StatusException, InterruptedException {
+        if (volumes.size() > 1) {
+            client.reportStep("Also moving " + String.join(", ", volumes.subList(1, volumes.size()))
+                    + ", which the same tasks mount");
         }
     }
 
@@ -148,8 +156,15 @@ record VolumeTransfer(
     private void useExisting(MoveVolumeRequest request, Optional<NodeId> from, NodeId to, List<String> volumes)
             throws StatusException, InterruptedException {
         var state = publisher.state();
-        var target = NodeCopies.query(state, nodes, to, volumes, false, client);
-        for (var name : volumes) {
+        var users = VolumeUsers.of(state);
+        List<String> engineVolumes = volumes.stream()
+                .filter(name -> VolumeListing.hostDirectory(users, name).isEmpty())
+                .toList();
+        requireOnHost(to, volumes, users);
+        var target = engineVolumes.isEmpty()
+                ? new NodeCopies(state, to, new TreeMap<>())
+                : NodeCopies.query(state, nodes, to, engineVolumes, false, client);
+        for (var name : engineVolumes) {
             var _ = target.require(name);
             if (target.isIncomplete(name)) {
                 throw Refusals.refused("the copy of volume " + name + " on node " + target.hostname()
@@ -161,17 +176,40 @@ record VolumeTransfer(
             }
         }
         try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
-            lease.begin(from, target.found().keySet());
+            lease.begin(from, Set.copyOf(volumes));
+            reportGroup(volumes);
             if (from.isPresent() && isOtherHost(state, from.get(), to) && !hasDisappeared(state, volumes, from.get())) {
                 client.warn("the services will no longer see the data on node " + VolumeReasons.name(state, from.get())
                         + ", which stays there as an old copy");
             }
-            for (var name : volumes) {
+            for (var name : engineVolumes) {
                 nodes.acceptCurrentData(to, name);
             }
             lease.commit(
                     "Switched " + String.join(", ", volumes) + " to the existing copy on node " + target.hostname(),
                     request.getDetach());
+        }
+    }
+
+    /** A task would otherwise start with an empty directory in place of each host directory that the node lacks. */
+    private void requireOnHost(NodeId node, List<String> volumes, VolumeUsers users)
+            throws StatusException, InterruptedException {
+        List<String> paths = volumes.stream()
+                .flatMap(name -> VolumeListing.hostDirectory(users, name).stream())
+                .toList();
+        if (paths.isEmpty()) {
+            return;
+        }
+        var _ = nodes.list(
+                node,
+                VolumeQuery.newBuilder()
+                        .addAllNames(volumes)
+                        .addAllHostDirectories(paths)
+                        .build(),
+                client);
+        if (!nodes.checksPresence(node)) {
+            throw Refusals.refused("the daemon on node " + VolumeReasons.name(publisher.state(), node)
+                    + " is too old to check for " + paths.getFirst() + "; upgrade it");
         }
     }
 
@@ -197,6 +235,9 @@ record VolumeTransfer(
         }
         var source = NodeCopies.query(state, nodes, from, volumes, true, client);
         var _ = source.require(request.getName());
+        var move = new LiveMove(publisher, loop, nodes, client, volumes, from, to);
+        move.requireAllowed();
+        reportGroup(volumes);
         boolean inUse = volumes.stream()
                 .flatMap(name -> VolumeOperations.tasks(state, name, from::equals))
                 .anyMatch(Task::shouldRun);
@@ -207,8 +248,7 @@ record VolumeTransfer(
             long size = source.found().values().stream()
                     .mapToLong(EngineVolumeMessage::getSize)
                     .sum();
-            Optional<AffectedServices> moved =
-                    moveLive(new LiveMove(publisher, loop, nodes, client, volumes, from, to), size, replace);
+            Optional<AffectedServices> moved = moveLive(move, size, replace);
             if (moved.isPresent()) {
                 if (!request.getDetach()) {
                     moved.get().awaitRunning();
@@ -222,15 +262,18 @@ record VolumeTransfer(
 
     private static void requireWritable(MoveVolumeRequest request, NodeCopies target) throws StatusException {
         if (!request.getReplace()) {
-            target.requireNoData("overwrite it with --replace, or switch to it without copying with --use-existing");
+            target.requireNoData(
+                    "delete that data and move the current data there with --replace, or give up the current data and switch to that copy with --use-existing");
         }
     }
 
     /** Returns empty, before any task is stopped, if the nodes cannot sync the volumes. */
     private Optional<AffectedServices> moveLive(LiveMove move, long size, List<String> replace)
             throws StatusException, InterruptedException {
-        move.requireAllowed();
         try (var _ = reservations.reserve(move.volumes(), client)) {
+            if (move.hasStandbyElsewhere()) {
+                reservations.admitUpdatesDuring(move.volumes(), move.to(), client, () -> move.copyBulk(size));
+            }
             VolumeSync sync;
             try {
                 sync = move.prepare(size, client);

@@ -83,7 +83,7 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
     }
 
     private IOException unusable(String name, String condition) {
-        return new IOException("the recorded copy of volume " + name + " is " + condition
+        return new UnusableCopy("the recorded copy of volume " + name + " is " + condition
                 + "; restore a backup, or import what remains in "
                 + store.root().resolve(name));
     }
