@@ -61,7 +61,9 @@ final class SoakClient implements AutoCloseable {
     void startDatabaseWriters(List<Integer> ports) {
         read(
                 ports.getFirst(),
-                socket -> new PostgresConnection(socket).query("create table if not exists record (id int)"));
+                socket -> new PostgresConnection(socket)
+                        .query(
+                                "create table if not exists record (id int); create index if not exists record_id on record (id)"));
         ports.forEach(port -> start(port, socket -> {
             var database = new PostgresConnection(socket);
             return record -> {

@@ -49,7 +49,10 @@ final class SoakImages {
                 POSTGRES,
                 PackageLayer.with("postgresql"),
                 POSTGRES_FILES,
-                List.of("/usr/lib/postgresql/*/bin/postgres", "/usr/lib/postgresql/*/bin/psql"));
+                List.of(
+                        "/usr/lib/postgresql/*/bin/postgres",
+                        "/usr/lib/postgresql/*/bin/psql",
+                        "/usr/lib/postgresql/*/bin/pg_amcheck"));
     }
 
     /** Builds {@link #FILES} on the member's engine, with {@code /version} and enough filler to interrupt an upload. */

@@ -111,6 +111,7 @@ final class SoakOperator {
                 .isEqualTo("" + project.release);
         lab.awaitRunning(cluster.manager(), STACK, 4);
         lab.awaitTruth(cluster.manager());
+        cluster.query("exec", stack.service(SoakStack.DATABASE_VOLUME), "--", "sh", "-ec", SoakStack.DATABASE_CHECK);
         cluster.query(withFile("diff", "--exit-code"));
     }
 

@@ -14,6 +14,12 @@ final class SoakStack {
     static final List<Integer> DATABASE_PORTS = List.of(5432, 5433);
     static final List<Integer> FILES_PORTS = List.of(7000, 7001);
 
+    /** Reads every table and index. A server that has started on a copy verifies each page's checksum as it loads it. */
+    static final String DATABASE_CHECK = """
+            [ "$(psql -U postgres -Atc 'show data_checksums')" = on ]
+            pg_amcheck -U postgres --install-missing --heapallindexed postgres
+            """;
+
     /** The settings that keep a rollout short. */
     static final String QUICK = """
             x-drain: 0s
@@ -96,9 +102,12 @@ final class SoakStack {
                       - -ec
                       - |
                         mkdir -p $$PGDATA /var/run/postgresql; chown postgres $$PGDATA /var/run/postgresql
+                        # After a preallocated file, rsync 3.2 can keep old bytes in the files that sort later.
+                        fallocate -l 4194304 /data/0-preallocated
                         [ -f $$PGDATA/PG_VERSION ] ||
-                          su postgres -c 'initdb --no-sync --wal-segsize 1 && echo "host all all all trust" >> $$PGDATA/pg_hba.conf'
-                        exec su postgres -c 'exec postgres -h "*"'
+                          su postgres -c 'initdb --data-checksums --no-sync --wal-segsize 1 && echo "host all all all trust" >> $$PGDATA/pg_hba.conf'
+                        # The server finds its extensions relative to its own path, so the copy in /bin would not.
+                        exec su postgres -c 'exec /postgres/bin/postgres -h "*"'
                     environment: {PATH: "/bin:/postgres/bin", PGDATA: /data/pg, RELEASE: "%3$d"}
                     stop_signal: SIGINT
                     ports: ["%4$d:5432"]
