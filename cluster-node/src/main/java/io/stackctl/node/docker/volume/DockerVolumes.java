@@ -37,12 +37,15 @@ public final class DockerVolumes implements EngineVolumes {
                 .valueStream()
                 .map(DockerVolumes::read)
                 .filter(volume -> !ANONYMOUS.matcher(volume.name()).matches())
+                .filter(volume -> !PrivateDirectories.includes(volume))
                 .toList();
     }
 
     @Override
     public Optional<Volume> find(String name) throws RuntimeFailure {
-        return http.find(EngineCall.get("volumes", name)).map(DockerVolumes::read);
+        return http.find(EngineCall.get("volumes", name))
+                .map(DockerVolumes::read)
+                .filter(volume -> !PrivateDirectories.includes(volume));
     }
 
     @Override
@@ -50,6 +53,10 @@ public final class DockerVolumes implements EngineVolumes {
         var existing = find(name);
         if (existing.isPresent()) {
             return existing.get();
+        }
+        if (PrivateDirectories.isReserved(name)) {
+            throw new RuntimeFailure(
+                    RuntimeFailure.Kind.REFUSED, "the volume name " + name + " is reserved; choose another name");
         }
         var body = ContainerRequest.object().put("Name", name).put("Driver", "local");
         body.set("Labels", ContainerRequest.map(labels));

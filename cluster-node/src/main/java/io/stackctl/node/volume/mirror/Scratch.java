@@ -4,6 +4,7 @@ import io.stackctl.node.agent.volume.FileSystemCalls;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.volume.PrivateDirectories;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.io.DiskUsage;
 import io.stackctl.node.volume.files.SupervisedWork;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,19 +23,29 @@ import org.slf4j.LoggerFactory;
  */
 public record Scratch(Path path) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scratch.class);
-    private static final String PREFIX = "stackctl-scratch-";
-    private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f-]{36}-[0-9]+");
+    private static final String PREFIX = PrivateDirectories.SCRATCH_PREFIX;
     private static final String PROCESS_PREFIX = PREFIX + UUID.randomUUID() + "-";
 
     public static Scratch create(EngineVolumes engine) throws IOException, RuntimeFailure {
         deleteLeftovers(engine);
-        return new Scratch(Files.createTempDirectory(VolumeDirectory.locate(engine.directory()), PROCESS_PREFIX));
+        return createIn(VolumeDirectory.locate(engine.directory()));
     }
 
     /** For data that outlives a command. If possible it is outside the volumes' directory, where a restarted engine would list it. */
     public static Scratch createLasting(EngineVolumes engine) throws IOException, RuntimeFailure {
         deleteLeftovers(engine);
-        return new Scratch(Files.createTempDirectory(lastingDirectory(engine), PROCESS_PREFIX));
+        return createIn(lastingDirectory(engine));
+    }
+
+    private static Scratch createIn(Path parent) throws IOException {
+        var scratch = new Scratch(Files.createTempDirectory(parent, PROCESS_PREFIX));
+        try {
+            PrivateDirectories.protect(scratch.path());
+        } catch (IOException failure) {
+            scratch.close();
+            throw failure;
+        }
+        return scratch;
     }
 
     /** The parent of lasting data. A directory in it can be renamed into a volume. */
@@ -47,18 +57,32 @@ public record Scratch(Path path) implements AutoCloseable {
         return sameMount ? dataRoot : volumes;
     }
 
+    /** Also protects a standby store that 1.1.0 created, because this runs when the daemon starts. */
     public static void deleteLeftovers(EngineVolumes engine) throws IOException, RuntimeFailure {
         Path volumes = VolumeDirectory.locate(engine.directory());
+        protectStore(volumes.resolve(PrivateDirectories.STANDBY));
         deleteLeftovers(engine, volumes);
         deleteLeftovers(engine, volumes.resolveSibling(""));
+    }
+
+    private static void protectStore(Path store) {
+        if (!Files.isDirectory(store)) {
+            return;
+        }
+        try {
+            PrivateDirectories.protect(store);
+        } catch (IOException failure) {
+            LOG.warn("cannot protect {}: {}", store, failure.getMessage());
+        }
     }
 
     private static void deleteLeftovers(EngineVolumes engine, Path directory) throws IOException {
         try (var entries = Files.newDirectoryStream(directory, PREFIX + "*")) {
             for (var entry : entries) {
                 var name = String.valueOf(entry.getFileName());
-                if (NAME.matcher(name).matches() && !name.startsWith(PROCESS_PREFIX)) {
-                    try (var _ = new Scratch(entry)) {
+                if (PrivateDirectories.isScratch(name) && !name.startsWith(PROCESS_PREFIX)) {
+                    new Scratch(entry).close();
+                    try {
                         // An engine that has restarted treats every directory here as a volume, so remove it from the
                         // engine too.
                         engine.remove(name);

@@ -4,6 +4,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.volume.PrivateDirectories;
 import io.stackctl.node.volume.files.SwapObstacles;
 import io.stackctl.node.volume.mirror.CopyFailure;
 import io.stackctl.node.volume.mirror.Scratch;
@@ -25,7 +26,9 @@ public record SyncStore(EngineVolumes engine, Path root) {
     public static SyncStore of(EngineVolumes engine, NodeId node) throws IOException, RuntimeFailure {
         return new SyncStore(
                 engine,
-                Scratch.lastingDirectory(engine).resolve("stackctl-standby").resolve(node.value()));
+                Scratch.lastingDirectory(engine)
+                        .resolve(PrivateDirectories.STANDBY)
+                        .resolve(node.value()));
     }
 
     /** A restored cluster gets its own directory, because the existing copies may be newer than its volumes. */
@@ -69,6 +72,7 @@ public record SyncStore(EngineVolumes engine, Path root) {
         SyncedCopy spare = copies.getFirst().hasId(keep) ? copies.getLast() : copies.getFirst();
         Files.createDirectories(
                 spare.directory(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        PrivateDirectories.protect(root.resolveSibling(""));
         return spare;
     }
 
