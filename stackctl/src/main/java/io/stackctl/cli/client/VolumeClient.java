@@ -132,7 +132,10 @@ public final class VolumeClient {
                 found.getCreatedAt(),
                 Pairs.fromMessages(found.getLabelsList()),
                 Pairs.fromMessages(found.getOptionsList()),
-                found.hasSize() ? Optional.of(found.getSize()) : Optional.empty());
+                found.hasSize() ? Optional.of(found.getSize()) : Optional.empty(),
+                found.hasLastWriteSeconds()
+                        ? Optional.of(Instant.ofEpochSecond(found.getLastWriteSeconds()))
+                        : Optional.empty());
     }
 
     public void remove(String name, String nodeId) throws ClusterException, InterruptedException {

@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -78,20 +80,31 @@ public record VolumeDirectory(Path path) {
 
     /** The bytes on disk; empty if they cannot be counted in time. */
     public OptionalLong size(Duration timeout) throws IOException, InterruptedException {
+        return usage(timeout).stream().mapToLong(Usage::bytes).findFirst();
+    }
+
+    /** The bytes on disk, and the newest modification time of any file or directory. */
+    public record Usage(long bytes, Instant lastWrite) {}
+
+    /** Empty if the files cannot be measured in time. */
+    public Optional<Usage> usage(Duration timeout) throws IOException, InterruptedException {
         if (!timeout.isPositive()) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
-        try (var du = ChildProcess.start(List.of("du", "--summarize", "--block-size=1", "--", path + "/"))) {
+        try (var du = ChildProcess.start(
+                List.of("du", "--summarize", "--block-size=1", "--time", "--time-style=+%s", "--", path + "/"))) {
             if (!du.process().waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                return OptionalLong.empty();
+                return Optional.empty();
             }
             // Ignore the exit code and error lines: du reports files that vanish while it runs, but still prints a
             // total.
             return du.await()
                     .messages()
                     .lines()
-                    .filter(line -> line.matches("[0-9]{1,18}\t.*"))
-                    .mapToLong(line -> Long.parseLong(line.substring(0, line.indexOf('\t'))))
+                    .filter(line -> line.matches("[0-9]{1,18}\t-?[0-9]{1,16}\t.*"))
+                    .map(line -> line.split("\t", 3))
+                    .map(fields ->
+                            new Usage(Long.parseLong(fields[0]), Instant.ofEpochSecond(Long.parseLong(fields[1]))))
                     .findFirst();
         }
     }

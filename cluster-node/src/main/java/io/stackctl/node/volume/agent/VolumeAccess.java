@@ -70,8 +70,9 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
             if (query.getSizes()) {
                 try {
                     VolumeDirectory.of(volume)
-                            .size(Duration.ofNanos(deadline - System.nanoTime()))
-                            .ifPresent(message::setSize);
+                            .usage(Duration.ofNanos(deadline - System.nanoTime()))
+                            .ifPresent(usage -> message.setSize(usage.bytes())
+                                    .setLastWriteSeconds(usage.lastWrite().getEpochSecond()));
                 } catch (IOException _) {
                     // The volume is listed without a size.
                 }

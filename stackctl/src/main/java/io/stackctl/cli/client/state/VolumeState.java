@@ -1,5 +1,7 @@
 package io.stackctl.cli.client.state;
 
+import io.stackctl.backup.VolumeLines;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +17,11 @@ public record VolumeState(
     public VolumeState {
         services = List.copyOf(services);
         copies = List.copyOf(copies);
+    }
+
+    /** Whether the copy is earlier data that a move, a failover or a restore kept, and that no service uses. */
+    public boolean isLeftover(Copy copy) {
+        return copy.status().equals("old") || (name.contains(VolumeLines.REPLACED_INFIX) && services.isEmpty());
     }
 
     /** The standby's copy is not an engine volume, so it is not among {@link #copies}. */
@@ -37,6 +44,11 @@ public record VolumeState(
             return details.flatMap(Details::size);
         }
 
+        /** Empty if the size was not measured, or the node runs a version before 1.2.0. */
+        public Optional<Instant> lastWrite() {
+            return details.flatMap(Details::lastWrite);
+        }
+
         public Map<String, String> labels() {
             return details.map(Details::labels).orElse(Map.of());
         }
@@ -53,5 +65,6 @@ public record VolumeState(
             String createdAt,
             Map<String, String> labels,
             Map<String, String> options,
-            Optional<Long> size) {}
+            Optional<Long> size,
+            Optional<Instant> lastWrite) {}
 }

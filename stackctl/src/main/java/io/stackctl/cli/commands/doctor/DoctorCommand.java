@@ -235,6 +235,7 @@ public final class DoctorCommand implements Callable<Integer> {
                     new TaskRows.Options(
                             false, false, true, false, context.clock().instant()))));
             if (admin) {
+                findings.addAll(leftovers(client, nodes));
                 findings.addAll(runAdminCheck("managers", () -> managers(client, nodes)));
                 findings.addAll(runAdminCheck(
                         "trust rules",
@@ -280,6 +281,22 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         var stacks = client.stacks().stream().map(Responses.StackSummary::stack).toList();
         return ListedProblems.of(stacks, tasks, backups, context.clock().instant());
+    }
+
+    /** Measuring volumes is slow, so it happens only when a disk is filling. */
+    private List<Finding> leftovers(ClusterClient client, Responses.Nodes nodes) throws InterruptedException {
+        if (nodes.nodes().stream().noneMatch(LeftoverChecks::isFilling)) {
+            return List.of();
+        }
+        try {
+            return LeftoverChecks.of(
+                    nodes.nodes(),
+                    client.volumes().list(List.of(), true).volumes(),
+                    context.clock().instant());
+        } catch (ClusterException failure) {
+            return List.of(
+                    Finding.warn(LeftoverChecks.CHECK, "not checked: " + failure.getMessage(), "stackctl volume ls"));
+        }
     }
 
     private interface Check {

@@ -56,11 +56,15 @@ public final class ListVolumesCommand implements Callable<Integer> {
                     list.namesOnly(),
                     (volume, copy) -> copy.isCurrent() || backups.savesCopyOn(volume, copy.nodeId())
                             ? ages.getOrDefault(volume, "")
-                            : "");
+                            : "",
+                    context.clock().instant());
+            boolean leftovers = listed.volumes().stream()
+                    .flatMap(volume -> volume.copies().stream().filter(volume::isLeftover))
+                    .anyMatch(copy -> copy.lastWrite().isPresent());
             boolean standbys = listed.volumes().stream()
                     .anyMatch(volume -> volume.standby().isPresent());
-            context.print(
-                    list.listing(VolumeRows.layout(!ages.isEmpty(), standbys)).print(rows));
+            context.print(list.listing(VolumeRows.layout(!ages.isEmpty(), standbys, leftovers))
+                    .print(rows));
             VolumeCopies.printWarnings(context, listed);
         }
         return ExitCode.SUCCESS.number();

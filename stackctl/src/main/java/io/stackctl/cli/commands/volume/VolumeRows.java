@@ -9,6 +9,7 @@ import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.inspect.Fields;
 import io.stackctl.template.Value;
 import io.stackctl.text.ByteSizes;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -42,16 +43,21 @@ public final class VolumeRows {
             "LastBackup",
             "LAST BACKUP",
             "Standby",
-            "STANDBY");
+            "STANDBY",
+            "LastWrite",
+            "LAST WRITE");
 
     private static final List<String> STATUSES =
             List.of("current", "old", "incomplete", "moving", "receiving", "untracked");
 
     private VolumeRows() {}
 
-    /** The columns LAST BACKUP and STANDBY appear only in a cluster that uses those features. */
-    static Layout layout(boolean backups, boolean standbys) {
-        var table = LAYOUT.table() + (backups ? "\t{{.LastBackup}}" : "") + (standbys ? "\t{{.Standby}}" : "");
+    /** The columns LAST BACKUP and STANDBY appear only in a cluster that uses those features, and LAST WRITE in one with leftovers. */
+    static Layout layout(boolean backups, boolean standbys, boolean leftovers) {
+        var table = LAYOUT.table()
+                + (backups ? "\t{{.LastBackup}}" : "")
+                + (standbys ? "\t{{.Standby}}" : "")
+                + (leftovers ? "\t{{.LastWrite}}" : "");
         return new Layout(table, LAYOUT.quiet(), LAYOUT.raw(), LAYOUT.headers());
     }
 
@@ -70,13 +76,14 @@ public final class VolumeRows {
             List<VolumeState> volumes,
             Filters filters,
             boolean oncePerVolume,
-            BiFunction<String, VolumeState.Copy, String> backupAge) {
+            BiFunction<String, VolumeState.Copy, String> backupAge,
+            Instant now) {
         return volumes.stream()
                 .sorted(NaturalOrder.by(VolumeState::name))
                 .flatMap(volume -> copies(volume).stream()
                         .filter(copy -> matches(volume, copy, filters))
                         .limit(oncePerVolume ? 1 : Long.MAX_VALUE)
-                        .map(copy -> row(volume, copy, backupAge.apply(volume.name(), copy))))
+                        .map(copy -> row(volume, copy, backupAge.apply(volume.name(), copy), now)))
                 .toList();
     }
 
@@ -103,7 +110,7 @@ public final class VolumeRows {
         return List.of("old", "incomplete").contains(copy.status()) ? List.of() : volume.services();
     }
 
-    private static Value.Struct row(VolumeState volume, VolumeState.Copy copy, String backupAge) {
+    private static Value.Struct row(VolumeState volume, VolumeState.Copy copy, String backupAge, Instant now) {
         return new RowBuilder()
                 .put("Name", volume.name())
                 .put("Node", copy.hostname())
@@ -113,6 +120,12 @@ public final class VolumeRows {
                 .put("Services", String.join(",", services(volume, copy)))
                 .put("Stack", volume.stack())
                 .put("LastBackup", backupAge)
+                .put(
+                        "LastWrite",
+                        copy.lastWrite()
+                                .filter(_ -> volume.isLeftover(copy))
+                                .map(time -> Cells.ago(time, now))
+                                .orElse(""))
                 .put(
                         "Standby",
                         copy.isCurrent()
@@ -175,6 +188,9 @@ public final class VolumeRows {
                         Value.of(copy.details()
                                 .map(VolumeState.Details::createdAt)
                                 .orElse("")))
+                .put(
+                        "LastWriteAt",
+                        Value.of(copy.lastWrite().map(Instant::toString).orElse("")))
                 .put("Labels", Value.of(copy.labels()))
                 .put(
                         "Options",

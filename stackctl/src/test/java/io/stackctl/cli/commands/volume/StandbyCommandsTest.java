@@ -56,6 +56,23 @@ final class StandbyCommandsTest {
     }
 
     @Test
+    void anOldCopyIsListedWithItsSizeAndLastWrite() {
+        volume("data", "db");
+        volumes.getFirst()
+                .addCopiesBuilder()
+                .setHostname("node-c")
+                .setStatus("old")
+                .setResponded(true)
+                .getFoundBuilder()
+                .setSize(2048)
+                .setLastWriteSeconds(0);
+        assertThat(run("volume ls").out())
+                .contains("USED BY   LAST WRITE\n")
+                .containsPattern("node-c +old +2KiB +\\d+ years ago");
+        assertThat(run("volume inspect data").out()).contains("\"LastWriteAt\": \"1970-01-01T00:00:00Z\"");
+    }
+
+    @Test
     void inspectShowsTheCopyAndTheLastFailover() {
         standby("data")
                 .setError("disk full")
