@@ -144,6 +144,14 @@ public interface ContainerRuntime extends AutoCloseable {
         throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "this engine cannot pause containers");
     }
 
+    /**
+     * Like {@link #pause}, but empty if a pause of the expected length would disturb a health check now. A pause that
+     * takes longer may {@linkplain Pause#hasExpired expire} before the limit.
+     */
+    default Optional<Pause> tryPause(List<String> containers, Duration expected, Duration limit) throws RuntimeFailure {
+        return Optional.of(pause(containers, limit));
+    }
+
     /** Whether the container with this ID belongs to an open {@link Pause}. */
     default boolean isPausedByDaemon(String container) {
         return false;
@@ -188,6 +196,11 @@ public interface ContainerRuntime extends AutoCloseable {
 
     /** A handle for paused containers. Closing it resumes them; closing it again has no effect. */
     interface Pause extends AutoCloseable {
+        /** Whether a container of this open pause has run out of time, and resumes by itself. */
+        default boolean hasExpired() {
+            return false;
+        }
+
         @Override
         void close();
     }

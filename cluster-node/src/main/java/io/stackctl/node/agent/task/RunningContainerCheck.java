@@ -94,7 +94,10 @@ final class RunningContainerCheck {
     }
 
     private NextStep checkHealth(TaskAssignment task, ContainerState container) throws RuntimeFailure {
-        Health health = container.paused() ? Health.SUSPENDED : container.health();
+        // A copy's pause often follows a probe at once, and must not delay the probe's result.
+        boolean resultApplies =
+                container.health() != Health.NONE && context.runtime().isPausedByDaemon(container.container());
+        Health health = container.paused() && !resultApplies ? Health.SUSPENDED : container.health();
         return switch (health) {
             case NONE -> checkPorts(task, container);
             case STARTING -> NextStep.ON_SIGNAL;

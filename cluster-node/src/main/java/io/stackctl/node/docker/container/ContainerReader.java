@@ -25,6 +25,11 @@ public final class ContainerReader {
     private ContainerReader() {}
 
     public static ContainerState read(JsonNode json) {
+        return read(json, false);
+    }
+
+    /** {@code frozen} is whether the container is paused without the engine's knowledge. */
+    public static ContainerState read(JsonNode json, boolean frozen) {
         var state = json.path("State");
         var health = state.path("Health");
         var probes = health.path("Log");
@@ -45,7 +50,7 @@ public final class ContainerReader {
                 hostPorts(json.path("NetworkSettings").path("Ports")),
                 names(json.path("NetworkSettings").path("Networks")),
                 json.path("Image").asString(""),
-                state.path("Paused").asBoolean(false),
+                frozen || state.path("Paused").asBoolean(false),
                 state.path("Pid").asLong(0) > 0
                         ? Optional.of(addresses(json.path("NetworkSettings").path("Networks")))
                         : Optional.empty(),

@@ -2,6 +2,7 @@ package io.stackctl.node.docker.engine;
 
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.container.ContainerReader;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -35,6 +36,13 @@ public final class BackupPauses {
         pauses.computeIfPresent(
                 container,
                 (_, pause) -> new Pause(pause.startedAt(), pause.health(), OptionalLong.of(System.nanoTime())));
+    }
+
+    synchronized Optional<Instant> resumedAt(String container) {
+        return Optional.ofNullable(pauses.get(container))
+                .map(Pause::endNanos)
+                .filter(OptionalLong::isPresent)
+                .map(end -> Instant.now().minusNanos(System.nanoTime() - end.getAsLong()));
     }
 
     public synchronized boolean isEmpty() {

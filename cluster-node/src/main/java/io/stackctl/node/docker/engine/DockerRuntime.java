@@ -81,7 +81,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
     private final SharedVolumes sharedVolumes;
     private final Owner owner;
-    private final BackupPauses paused;
+    private final ContainerPauses pauses;
     private final LogRotation rotation = new LogRotation(Path.of("/proc"));
     private final EngineNetworks networks;
     private final LegacyMacInterfaces interfaces;
@@ -93,10 +93,10 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     public DockerRuntime(URI address, Owner owner, BackupPauses paused) {
-        this.paused = paused;
         this.http = new EngineHttp(address);
         this.clientHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
         this.stopHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
+        this.pauses = new ContainerPauses(stopHttp, paused);
         this.sharedVolumes = new SharedVolumes(http);
         this.owner = owner;
         this.networks = new EngineNetworks(http, owner);
@@ -327,6 +327,12 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public void stop(String container, Duration grace) throws RuntimeFailure {
+        try {
+            // The engine ends only its own pauses to deliver the stop signal.
+            var _ = pauses.thaw(container);
+        } catch (RuntimeFailure _) {
+            // The stop must still be requested, and a freeze ends by itself.
+        }
         stopHttp.call(EngineCall.post("containers", container, "stop")
                 .with("t", Long.toString(ContainerRequest.seconds(grace)))
                 .withTimeout(grace.plus(EngineLimits.KILL_TIMEOUT)));
@@ -342,17 +348,24 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public Pause pause(List<String> containers, Duration limit) throws RuntimeFailure {
-        return GuardedPause.begin(stopHttp, paused, containers, limit);
+        return pauses.pause(containers, limit);
+    }
+
+    @Override
+    public Optional<Pause> tryPause(List<String> containers, Duration expected, Duration limit) throws RuntimeFailure {
+        return pauses.tryPause(containers, expected, limit);
     }
 
     @Override
     public boolean isPausedByDaemon(String container) {
-        return paused.wasPausedSince(container, System.nanoTime());
+        return pauses.isPausedByDaemon(container);
     }
 
     @Override
     public void unpause(String container) throws RuntimeFailure {
-        http.call(EngineCall.post("containers", container, "unpause"));
+        if (!pauses.thaw(container)) {
+            http.call(EngineCall.post("containers", container, "unpause"));
+        }
     }
 
     @Override
@@ -375,7 +388,9 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public Optional<ContainerState> inspect(String container) throws RuntimeFailure {
-        return find(EngineCall.get("containers", container, "json")).map(ContainerReader::read);
+        return find(EngineCall.get("containers", container, "json"))
+                .map(json -> ContainerReader.read(
+                        json, ContainerPauses.activeFreezer(json).isPresent()));
     }
 
     @Override

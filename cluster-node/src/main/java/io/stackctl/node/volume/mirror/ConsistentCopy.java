@@ -47,6 +47,14 @@ public record ConsistentCopy(
     /** From this many files on, scanning them all would prolong the pause noticeably. */
     private static final int MANY_FILES = 20_000;
 
+    /** The first pause needs this much time before the next health probe. */
+    private static final Duration USUAL_PAUSE = Duration.ofSeconds(1);
+
+    /** After this time, the copy takes priority over a health probe. */
+    private static final Duration MAX_PROBE_WAIT = Duration.ofMinutes(1);
+
+    private static final Duration PROBE_POLL_INTERVAL = Duration.ofMillis(100);
+
     private static final int MAX_LIVE_PASSES = 4;
     private static final int MAX_PAUSES = 4;
     private static final int MAX_ACTIVE_ONLY_PAUSES = 2;
@@ -60,19 +68,31 @@ public record ConsistentCopy(
     /** {@code time} is empty if the copy is not consistent. */
     private record Attempt(Optional<Instant> time, Duration pause, boolean timedOut) {}
 
+    private static final class PauseExpired extends IOException {
+        private static final long serialVersionUID = 1L;
+    }
+
     public Result take() throws IOException, RuntimeFailure, InterruptedException {
         Duration longestPause = Duration.ZERO;
         int timeouts = 0;
+        Duration expected = USUAL_PAUSE;
         for (int number = 1; number <= MAX_PAUSES; number++) {
             LivePass live = catchUp();
             if (live.found().exact()) {
                 return new Result(live.start(), longestPause);
             }
             boolean activeOnly = live.found().entries() >= MANY_FILES && number <= MAX_ACTIVE_ONLY_PAUSES;
-            Attempt attempt = attempt(activeOnly ? Mode.PAUSED_ACTIVE_ONLY : Mode.PAUSED, number == MAX_PAUSES);
+            Attempt attempt = attempt(
+                    activeOnly ? Mode.PAUSED_ACTIVE_ONLY : Mode.PAUSED,
+                    Collections.min(List.of(expected, maxPause)),
+                    number == MAX_PAUSES);
             longestPause = Collections.max(List.of(longestPause, attempt.pause()));
             if (attempt.time().isPresent() && (!activeOnly || skippedDirectoriesAreUnchanged())) {
                 return new Result(attempt.time().get(), longestPause);
+            }
+            if (attempt.pause().compareTo(expected) >= 0) {
+                // A health probe may have ended the pause. The last attempts must be able to use the whole limit.
+                expected = number == 1 ? attempt.pause().multipliedBy(2) : maxPause;
             }
             timeouts += attempt.timedOut() ? 1 : 0;
             if (timeouts == MAX_TIMEOUTS) {
@@ -132,13 +152,18 @@ public record ConsistentCopy(
         return total;
     }
 
-    private Attempt attempt(Mode mode, boolean last) throws IOException, RuntimeFailure, InterruptedException {
-        pauseLock.lockInterruptibly();
+    private Attempt attempt(Mode mode, Duration expected, boolean last)
+            throws IOException, RuntimeFailure, InterruptedException {
+        long startedAt = System.nanoTime();
         try {
-            List<String> writers = activeWriters();
-            return writers.isEmpty()
-                    ? new Attempt(completeMirrors(mode, writers), Duration.ZERO, false)
-                    : pauseAndCopy(mode, writers);
+            while (true) {
+                boolean overdue = elapsedSince(startedAt).compareTo(MAX_PROBE_WAIT) > 0;
+                Optional<Attempt> attempt = attemptNow(mode, expected, overdue);
+                if (attempt.isPresent()) {
+                    return attempt.get();
+                }
+                TimeUnit.NANOSECONDS.sleep(PROBE_POLL_INTERVAL.toNanos());
+            }
         } catch (RuntimeFailure failure) {
             // The engine refuses to pause a container that has just exited or is restarting.
             if (failure.unreachable()) {
@@ -148,31 +173,47 @@ public record ConsistentCopy(
                 throw new CopyFailure("cannot pause the containers: " + failure.text());
             }
             return new Attempt(Optional.empty(), Duration.ZERO, false);
+        }
+    }
+
+    /** Empty if a health probe has to run first. The lock is free meanwhile, so that other copies do not wait. */
+    private Optional<Attempt> attemptNow(Mode mode, Duration expected, boolean overdue)
+            throws IOException, RuntimeFailure, InterruptedException {
+        pauseLock.lockInterruptibly();
+        try {
+            List<String> writers = activeWriters();
+            if (writers.isEmpty()) {
+                return Optional.of(new Attempt(completeMirrors(mode, writers), Duration.ZERO, false));
+            }
+            long startedAt = System.nanoTime();
+            Optional<ContainerRuntime.Pause> pause = overdue
+                    ? Optional.of(runtime.pause(writers, maxPause))
+                    : runtime.tryPause(writers, expected, maxPause);
+            return pause.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(copyAndResume(mode, writers, pause.get(), startedAt));
         } finally {
             pauseLock.unlock();
         }
     }
 
-    private Attempt pauseAndCopy(Mode mode, List<String> writers)
-            throws IOException, RuntimeFailure, InterruptedException {
-        long startedAt = System.nanoTime();
+    private Attempt copyAndResume(Mode mode, List<String> writers, ContainerRuntime.Pause pause, long startedAt)
+            throws IOException, InterruptedException {
         Optional<Instant> instant;
-        try (var pause = runtime.pause(writers, maxPause)) {
-            requireTimeLeft(startedAt);
+        try (pause) {
+            requireTimeLeft(pause, startedAt);
             instant = SupervisedWork.call(
-                    () -> completeMirrors(mode, writers), () -> requireTimeLeft(startedAt), pause::close);
-        } catch (CopyFailure failure) {
-            if (elapsedSince(startedAt).compareTo(maxPause) <= 0) {
-                throw failure;
-            }
-            return new Attempt(Optional.empty(), elapsedSince(startedAt), true);
+                    () -> completeMirrors(mode, writers), () -> requireTimeLeft(pause, startedAt), pause::close);
+        } catch (PauseExpired _) {
+            instant = Optional.empty();
         }
-        return new Attempt(instant, elapsedSince(startedAt), false);
+        Duration length = elapsedSince(startedAt);
+        return new Attempt(instant, length, instant.isEmpty() && length.compareTo(maxPause) > 0);
     }
 
-    private void requireTimeLeft(long pausedAt) throws CopyFailure {
-        if (elapsedSince(pausedAt).compareTo(maxPause) > 0) {
-            throw pauseTooLong();
+    private void requireTimeLeft(ContainerRuntime.Pause pause, long pausedAt) throws PauseExpired {
+        if (pause.hasExpired() || elapsedSince(pausedAt).compareTo(maxPause) > 0) {
+            throw new PauseExpired();
         }
     }
 

@@ -2,6 +2,7 @@ package io.stackctl.node.backup.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.cluster.ClusterId;
@@ -18,6 +19,7 @@ import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.agent.volume.VolumeWriter;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.backup.restic.TestRepository;
+import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.engine.DockerRuntime;
@@ -258,6 +260,78 @@ class BackupCommandsTest {
             ProjectSync.apply(
                     new VolumeWriter(root), ArchiveCodec.pack(manifest, List.of(content)), new PinnedFile.Owner(0, 0));
         }
+    }
+
+    @Test
+    void healthChecksKeepTheirScheduleBetweenFrequentBackups() throws Exception {
+        var writer = run(
+                "-v probed:/a --health-cmd 'test ! -e /sick' --health-interval 4s --health-retries 1",
+                "while :; do echo >> /a/n; usleep 1000; done");
+        long deadline = System.nanoTime() + LIMIT.toNanos();
+        while (health(writer).equals("starting 0") && System.nanoTime() < deadline) {
+            assertThat(backup(LIMIT, false, "probed").tags()).doesNotContain("pause=0");
+        }
+        assertThat(health(writer)).isEqualTo("healthy 0");
+        shell("docker exec " + writer + " touch /sick");
+        while (health(writer).equals("healthy 0") && System.nanoTime() < deadline) {
+            backup(LIMIT, false, "probed");
+        }
+        assertThat(health(writer)).matches("unhealthy [1-9]");
+        assertThat(shell("docker events --since 1 --until 0s -f event=pause -f container=" + writer))
+                .as("pauses by the engine")
+                .isEmpty();
+    }
+
+    @Test
+    void aFreezeEndsBeforeTheNextProbeAndForAStop() throws Exception {
+        var container = run("--health-cmd true --health-interval 3s --health-retries 1", "sleep 999");
+        try (var pause = freeze(container)) {
+            Await.until("a probe has run", LIMIT, () -> !health(container).equals("starting 0"));
+            assertThat(health(container)).isEqualTo("healthy 0");
+            Await.until("the freeze has expired", LIMIT, pause::hasExpired);
+        }
+        var rarelyProbed =
+                run("--health-cmd true --health-interval 2h", "trap \"exit 7\" TERM; touch /ready; sleep 999 & wait");
+        shell("docker exec " + rarelyProbed + " sh -c 'until test -e /ready; do usleep 1000; done'");
+        try (var _ = freeze(rarelyProbed)) {
+            assertThat(isFrozen(rarelyProbed)).isTrue();
+            runtime.stop(rarelyProbed, Duration.ofSeconds(10));
+            assertThat(runtime.inspect(rarelyProbed).orElseThrow().exitCode()).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void aKilledDaemonLeavesNothingFrozen() throws Exception {
+        var container = run("--health-cmd true --health-interval 2h", "sleep 999");
+        var command = new ArrayList<>(Commands.java(Daemon.class));
+        command.addAll(List.of(engine.host(), container));
+        var daemon = new ProcessBuilder(command).start();
+        try {
+            Await.until("it is frozen", LIMIT, () -> isFrozen(container));
+        } finally {
+            daemon.destroyForcibly();
+        }
+        Await.until("it is thawed", LIMIT, () -> !isFrozen(container));
+        assertThat(health(container)).isEqualTo("starting 0");
+        commands.cleanUp();
+    }
+
+    private ContainerRuntime.Pause freeze(String container) {
+        return Await.value(
+                "there is a gap between probes",
+                LIMIT,
+                () -> assertDoesNotThrow(() -> runtime.tryPause(List.of(container), Duration.ofSeconds(1), LIMIT)));
+    }
+
+    private boolean isFrozen(String container) {
+        return assertDoesNotThrow(() -> runtime.inspect(container))
+                        .orElseThrow()
+                        .paused()
+                && status(container).equals("running");
+    }
+
+    private static String health(String container) {
+        return shell("docker inspect -f '{{.State.Health.Status}} {{.State.Health.FailingStreak}}' " + container);
     }
 
     @Test
