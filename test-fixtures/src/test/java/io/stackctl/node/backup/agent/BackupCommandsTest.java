@@ -146,7 +146,8 @@ class BackupCommandsTest {
         var writer = run("-v a1:/a -v b1:/b", "while :; do echo >> /a/n; echo >> /b/n; done");
         var other = run("-v a1:/a", "sleep 999");
         shell("docker pause " + other);
-        var snapshot = backup(LIMIT, false, "a1", "b1");
+        var snapshot = backup(LIMIT, true, "a1", "b1");
+assertThat(snapshot.tags()).doesNotContain(BackupSnapshot.LIVE);
         assertThat(status(writer)).isEqualTo("running");
         assertThat(status(other)).isEqualTo("paused");
         restore(snapshot, "a1", "a2", true);
