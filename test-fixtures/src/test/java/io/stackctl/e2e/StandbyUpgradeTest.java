@@ -47,7 +47,7 @@ class StandbyUpgradeTest {
                     LabCluster.LIMIT,
                     () -> manager.run("volume", "inspect", "s_data").out().contains("are too old"));
             target.host()
-                    .run("cd %s; for f in ?/data/table; do printf XXXXXXXX >$f; touch -r %s/table $f; done"
+                    .run("cd %s; for f in ?/data/table; do printf BBBBBBBB >$f; touch -r %s/table $f; done"
                             .formatted(store, volume(source)));
             target.upgrade();
             awaitCopies(store, "AAAAAAAA");

@@ -20,7 +20,7 @@ final class ArchiveParser {
     private static final int MAX_SPARSE_REGIONS = 2 << 20;
     private static final int MAX_DIGITS = 20;
 
-    private final Handler<ArchiveMember> members;
+    private final Visitor<ArchiveMember> members;
 
     /** What extended headers have said about the next member. */
     private final Map<String, String> extended = new HashMap<>();
@@ -29,12 +29,12 @@ final class ArchiveParser {
     private long sparseNumbers;
     private long position;
     private long remaining;
-    private Handler<ByteBuffer> consumer = _ -> {};
+    private Visitor<ByteBuffer> consumer = _ -> {};
     private Step next = this::nextHeader;
     private boolean ended;
     private Optional<IOException> failure = Optional.empty();
 
-    interface Handler<T> {
+    interface Visitor<T> {
         void accept(T value) throws IOException;
     }
 
@@ -42,7 +42,7 @@ final class ArchiveParser {
         void run() throws IOException;
     }
 
-    ArchiveParser(Handler<ArchiveMember> members) {
+    ArchiveParser(Visitor<ArchiveMember> members) {
         this.members = members;
     }
 
@@ -75,14 +75,14 @@ final class ArchiveParser {
         require(ended, "no end marker");
     }
 
-    private void expect(long bytes, Handler<ByteBuffer> handler, Step then) throws IOException {
+    private void expect(long bytes, Visitor<ByteBuffer> visitor, Step then) throws IOException {
         require(bytes >= 0, "a negative size");
         remaining = bytes;
-        consumer = handler;
+        consumer = visitor;
         next = then;
     }
 
-    private void expectText(long bytes, Handler<String> then) throws IOException {
+    private void expectText(long bytes, Visitor<String> then) throws IOException {
         require(bytes <= MAX_HEADER_BYTES, "an oversized header");
         var text = new ByteArrayOutputStream();
         expect(
@@ -196,7 +196,7 @@ final class ArchiveParser {
         });
     }
 
-    private void readDecimalLine(String digits, Handler<Long> then) throws IOException {
+    private void readDecimalLine(String digits, Visitor<Long> then) throws IOException {
         require(digits.length() <= MAX_DIGITS, "an invalid number");
         expectText(1, character -> {
             if (character.equals("\n")) {
