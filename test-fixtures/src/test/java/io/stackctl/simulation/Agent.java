@@ -396,7 +396,10 @@ final class Agent {
         if (container != null && world.slotBehaviors.containsKey(container.slot)) {
             return world.slotBehaviors.get(container.slot);
         }
-        return spec(key).map(Images::behavior).orElse("good");
+        if (world.nodeBehaviors.containsKey(node)) {
+            return world.nodeBehaviors.get(node);
+        }
+        return spec(key).map(spec -> Images.behavior(spec, node)).orElse("good");
     }
 
     private Optional<ServiceSpec> spec(TaskKey key) {

@@ -1,5 +1,6 @@
 package io.stackctl.simulation;
 
+import io.stackctl.cluster.NodeId;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 
@@ -11,6 +12,8 @@ final class Images {
     /** Longer than the monitor period of a {@link ServiceFile}. */
     static final Duration LATE_CRASH = Duration.ofSeconds(3);
 
+    static final String FAILS_ON = "fails-on:";
+
     private Images() {}
 
     /** The name that decides how containers of the spec behave. */
@@ -19,6 +22,15 @@ final class Images {
         return arguments.size() == 2 && arguments.getFirst().equals(COMMAND)
                 ? arguments.getLast()
                 : name(spec.container().image());
+    }
+
+    /** As {@link #behavior(ServiceSpec)}, but {@code fails-on:NODE} is broken on that node and good on the others. */
+    static String behavior(ServiceSpec spec, NodeId node) {
+        String name = behavior(spec);
+        if (!name.startsWith(FAILS_ON)) {
+            return name;
+        }
+        return name.equals(FAILS_ON + node.value()) ? "broken" : "good";
     }
 
     /** Returns the image name without its registry. */

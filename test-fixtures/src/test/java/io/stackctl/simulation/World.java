@@ -49,6 +49,9 @@ final class World {
     /** How the containers of a slot behave whatever their image, in the terms of {@link Images}. */
     final Map<Slot, String> slotBehaviors = new TreeMap<>();
 
+    /** The same for the containers that start on a node from now on. Those that already run are not affected. */
+    final Map<NodeId, String> nodeBehaviors = new TreeMap<>();
+
     final List<Invariant> invariants;
     FaultRates weather = FaultRates.FINE;
     Instant now = Instant.EPOCH;
