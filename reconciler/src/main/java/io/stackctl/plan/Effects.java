@@ -13,7 +13,8 @@ final class Effects {
 
     /** {@code service} is the service as planned. */
     static Effect of(ClusterState state, Service service, ServiceSpec running, ServiceSpec wanted) {
-        int replaced = SlotUpdates.count(state, service, wanted);
+        int replaced = SlotUpdates.count(state, service, wanted)
+                + new StartedTasks(state, service, running, wanted).movedGlobalTasks();
         if (replaced > 0 || Replacement.needed(running, wanted)) {
             boolean back = service.progress() instanceof Progress.Rolling rolling
                     && rolling.direction() == Progress.Direction.BACK;

@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
@@ -10,12 +11,13 @@ import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
+import io.stackctl.rollout.ScaleUps;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Plans changes to individual services. For a service of a stack, such a change is drift that the next deploy reverts.
@@ -131,11 +133,20 @@ public final class ServicePlans {
         var live = started.services().get(stopped.id()).orElseThrow();
         return switch (update(started, live, basedOn, spec, allowPending, context)) {
             case Outcome.Refused refused -> refused;
-            case Outcome.Accepted(var service, var steps, var changes) ->
-                new Outcome.Accepted(
-                        service,
-                        steps,
-                        Stream.concat(start.stream(), changes.stream()).toList());
+            case Outcome.Accepted(var service, var steps, var changes) -> {
+                var all = new ArrayList<>(start);
+                all.addAll(changes);
+                Service planned = service;
+                boolean startsNewSpec = stopped.stopped() && !service.version().equals(stopped.version());
+                if (startsNewSpec && service.progress() instanceof Progress.Settled) {
+                    var rolloutStart = new Birth(state.revision().next(), 0);
+                    planned = service.with(
+                            new ServiceTransition(state, false, Optional.empty(), context.now(), rolloutStart)
+                                    .newRollout(spec));
+                    all.add(new Change.PutService(planned));
+                }
+                yield new Outcome.Accepted(planned, steps, all);
+            }
         };
     }
 
@@ -158,9 +169,9 @@ public final class ServicePlans {
         var context = new PlanContext(now, () -> "unused", "", "", Optional.empty());
         var previous = new SpecKey(live.id(), live.previous().orElseThrow());
         var running = state.spec(live);
-        if (previous.equals(live.spec())
-                || (!running.mode().equals(state.spec(previous).mode())
-                        && Scaling.only(running, state.spec(previous)))) {
+        boolean scaled =
+                !running.mode().equals(state.spec(previous).mode()) && Scaling.only(running, state.spec(previous));
+        if (previous.equals(live.spec()) || (scaled && !ScaleUps.canUndo(state, live))) {
             // The previous spec is the same except perhaps for its replica count. Rolling back would only recreate the
             // failing tasks and undo the scaling.
             return List.of(new Refusal.NoPreviousSpec(live.name()));

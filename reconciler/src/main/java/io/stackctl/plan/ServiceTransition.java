@@ -84,18 +84,16 @@ record ServiceTransition(
     }
 
     /**
-     * Returns the service with the new spec version. A change that replaces no task needs no rollout, unless one is
+     * Returns the service with the new spec version. A change that starts no task needs no rollout, unless one is
      * already in progress.
      */
     Service updated(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
         boolean replacesTasks = Replacement.needed(running, wanted);
-        // In a project, every task that a deploy starts waits for its dependencies, which requires a rollout.
-        boolean restarts = startsStoppedService(live) || endedTasks(live, wanted) > 0;
-        boolean scalesUpProject = stackDeploy
-                && ProjectLifecycle.applies(wanted)
-                && TaskCounts.wanted(state, wanted) > TaskCounts.wanted(state, running);
+        var started = new StartedTasks(state, live, running, wanted);
+        // A rollout restarts only the tasks that ended before it began, so these need a new one.
+        boolean restarts = startsStoppedService(live) || endedTasks(live, wanted) > 0 || started.revives();
         var progress = switch (live.progress()) {
-            case Progress.Settled settled when !replacesTasks && !restarts && !scalesUpProject -> settled;
+            case Progress.Settled settled when !replacesTasks && !restarts && !started.any(now) -> settled;
             case Progress.Rolling rolling
             when !replacesTasks && !restarts -> rolling.goingOn(TaskCounts.wanted(state, wanted));
             case Progress.Paused paused
@@ -109,10 +107,12 @@ record ServiceTransition(
                 .flatMap(version -> state.specs().get(new SpecKey(live.id(), version)))
                 .filter(previous -> Scaling.only(previous, running))
                 .isPresent();
+        // Added and revived tasks run what the others run, so there is nothing for a canary to hold back.
+        boolean hasOldTasks = replacesTasks || started.moves() || !(live.progress() instanceof Progress.Settled);
         var updated = (scaledSince ? live.withPrevious(live.version()) : live)
                 .moved(next, progress, now)
                 .withPorts(ServicePlanner.ports(live, running, wanted))
-                .withCanary(canary(live, wanted, replacesTasks));
+                .withCanary(canary(live, wanted, replacesTasks).filter(_ -> hasOldTasks));
         return startsStoppedService(live) ? updated.started(progress, now) : updated;
     }
 

@@ -10,6 +10,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
+import io.stackctl.rollout.ScaleUps;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
@@ -52,7 +53,9 @@ final class ProjectRollout {
      */
     static boolean restartsSettledSpec(TickDraft draft, Service service) {
         Optional<Release> release = release(draft, service);
-        return release.isPresent() && release.get().revision().result() == StackRevision.Result.SETTLED;
+        return release.isPresent()
+                && release.get().revision().result() == StackRevision.Result.SETTLED
+                && !ScaleUps.canUndo(draft.state(), service);
     }
 
     /** When the deploy that this rollout belongs to times out. A rollback, or a rollout begun later, has no deadline. */

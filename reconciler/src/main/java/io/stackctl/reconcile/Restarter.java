@@ -8,6 +8,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
@@ -30,6 +31,8 @@ final class Restarter implements Stage {
                 for (var task : place.tasks()) {
                     if (!task.alive() && task.occupiesSlot() && !Jobs.succeeded(task)) {
                         replaceEnded(draft, service, place, task);
+                    } else if (RestartRules.awaitsDelay(task, draft.now())) {
+                        DelayedRestarts.applyPolicy(draft, service, place, task);
                     }
                 }
             }

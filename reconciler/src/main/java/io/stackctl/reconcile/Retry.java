@@ -6,6 +6,7 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.spec.Restart;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ record Retry(Instant notBefore, Attempts attempts) {
      * completion.
      */
     static Optional<Retry> of(Restart policy, boolean job, Task ended) {
-        if (!allows(policy.condition(), job, ended.phase()) || exhausted(policy, ended)) {
+        if (!RestartRules.allowsRestart(policy, job, ended)) {
             return Optional.empty();
         }
         var before = ended.attempts();
@@ -49,29 +50,6 @@ record Retry(Instant notBefore, Attempts attempts) {
      */
     static boolean canReschedule(Restart policy, Task task) {
         return policy.condition() != Restart.Condition.NONE || task.desired() == Desired.READY;
-    }
-
-    private static boolean allows(Restart.Condition condition, boolean job, Phase end) {
-        return switch (condition) {
-            case NONE -> false;
-            case ON_FAILURE -> end != Phase.COMPLETE;
-            case ANY -> !job || end != Phase.COMPLETE;
-        };
-    }
-
-    private static boolean exhausted(Restart policy, Task ended) {
-        if (policy.maxAttempts() == 0) {
-            return false;
-        }
-        if (policy.window().isZero()) {
-            return ended.attempts().total() >= policy.maxAttempts();
-        }
-        var from = ended.status().at().minus(policy.window());
-        int inWindow = 0;
-        for (var restart : ended.attempts().recent()) {
-            inWindow += restart.isAfter(from) ? 1 : 0;
-        }
-        return inWindow >= Math.min(policy.maxAttempts(), Limits.RECENT_RESTARTS);
     }
 
     private static boolean resetsBackoff(Status status) {

@@ -10,6 +10,7 @@ import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -81,7 +82,7 @@ final class RolloutMonitor {
      * earlier crash. A successful exit also counts, unless the restart policy lets tasks complete or runs them periodically.
      */
     static boolean endedEarly(TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
-        if (!createdByRollout(draft, service, rolling, task) || !countsAsFailure(draft, task)) {
+        if (!createdByRollout(draft, service, rolling, task) || !countsAsFailure(draft.spec(service), task)) {
             return false;
         }
         if (task.phase().failure()
@@ -96,8 +97,7 @@ final class RolloutMonitor {
                 .orElse(true);
     }
 
-    private static boolean countsAsFailure(TickDraft draft, Task task) {
-        var spec = draft.spec(task);
+    private static boolean countsAsFailure(ServiceSpec spec, Task task) {
         return task.phase().failure()
                 || (task.phase() == Phase.COMPLETE
                         && !spec.mode().job()

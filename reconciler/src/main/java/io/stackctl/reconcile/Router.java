@@ -38,8 +38,12 @@ final class Router implements Stage {
                 }
             }
             case Serving.Draining(var until, var end) -> {
+                Instant latest = draft.now().plus(draft.spec(service).pace().drain());
                 if (unreachable(draft, task) || hasPassed(draft, service, until)) {
                     draft.put(TaskShutdown.markOutOfService(task, end));
+                } else if (latest.isBefore(until)) {
+                    // The drain time was shortened.
+                    draft.put(task.serving(new Serving.Draining(latest, end)));
                 }
             }
             case Serving.Out _ -> {}
@@ -102,7 +106,7 @@ final class Router implements Stage {
     }
 
     private static void drain(TickDraft draft, Service service, Task task, Desired end) {
-        var until = draft.now().plus(draft.spec(task).pace().drain());
+        var until = draft.now().plus(draft.spec(service).pace().drain());
         if (hasPassed(draft, service, until)) {
             draft.put(TaskShutdown.markOutOfService(task, end));
         } else {

@@ -22,7 +22,9 @@ final class SlotRetries {
             Task last = place.newest();
             if (SlotUpdates.needsRetry(draft.state(), spec, rolling, place)) {
                 Attempts before = last.attempts();
-                var next = new Attempts(before.total() + 1, before.consecutive() + 1, 0, before.recent());
+                Attempts next = last.phase().failure()
+                        ? new Attempts(before.total() + 1, before.consecutive() + 1, 0, before.recent())
+                        : before.early(0);
                 draft.put(TaskFactory.create(
                         draft,
                         service,

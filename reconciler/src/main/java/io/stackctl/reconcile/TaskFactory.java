@@ -47,16 +47,17 @@ final class TaskFactory {
             Optional<TaskId> after,
             Instant notBefore,
             Attempts attempts) {
-        return task(draft, service, version(service, previous), previous.slot(), after, notBefore, attempts);
+        return task(draft, service, version(draft, service, previous), previous.slot(), after, notBefore, attempts);
     }
 
     /**
-     * The spec version for a restarted task. While a rollout is in progress or paused, the slot keeps its version,
-     * because only the rollout may change it.
+     * The spec version for a restarted task. While a rollout is in progress or paused, an outdated slot keeps its
+     * version, because only the rollout may change it.
      */
-    private static SpecVersion version(Service service, Task previous) {
+    private static SpecVersion version(TickDraft draft, Service service, Task previous) {
         return switch (service.progress()) {
-            case Progress.Rolling _, Progress.Paused _ -> previous.version();
+            case Progress.Rolling _, Progress.Paused _ ->
+                OutdatedTasks.isOutdated(draft, service, previous) ? previous.version() : service.version();
             case Progress.Settled _, Progress.RolledBack _ -> service.version();
         };
     }

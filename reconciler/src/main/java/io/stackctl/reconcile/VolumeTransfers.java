@@ -54,7 +54,10 @@ final class VolumeTransfers implements Stage {
         ServiceSpec spec = draft.spec(task);
         return VolumeMount.isOneOff(spec)
                 && usesVolumeInTransfer(draft, task)
-                && !Retry.canReschedule(spec.restart(), task)
+                && !Retry.canReschedule(
+                        draft.spec(draft.state().services().get(task.service()).orElseThrow())
+                                .restart(),
+                        task)
                 && VolumeMount.of(spec, task.slot()).stream()
                         .flatMap(mount -> draft.state().volumes().get(mount.name()).stream())
                         .anyMatch(Promotion::isInProgress);

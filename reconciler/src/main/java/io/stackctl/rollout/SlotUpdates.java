@@ -54,18 +54,17 @@ public final class SlotUpdates {
     }
 
     /**
-     * Whether the slot exhausted its restarts with this spec before the rollout, which gives it one more attempt. A
-     * project has its own rule for ended tasks.
+     * Whether the slot gave up before the rollout, which gives it one more attempt: it exhausted its restarts with this
+     * spec, or ended under a stricter restart policy. A project has its own rule for ended tasks.
      */
     public static boolean needsRetry(ClusterState state, ServiceSpec spec, Progress.Rolling rolling, Place place) {
         Task last = place.finalAttempt().orElse(null);
-        if (last == null
-                || !last.phase().failure()
-                || !SlotHealth.isKeptRunning(spec)
-                || ProjectLifecycle.applies(spec)) {
+        if (last == null || ProjectLifecycle.applies(spec)) {
             return false;
         }
-        return last.creationOrder().compareTo(rolling.startPosition()) < 0
+        boolean exhausted = last.phase().failure() && SlotHealth.isKeptRunning(spec);
+        return (exhausted || RestartRules.revives(spec, place))
+                && last.creationOrder().compareTo(rolling.startPosition()) < 0
                 && place.endedBy(rolling.startedAt())
                 && !isOutdated(state, spec, last)
                 && isReplaceable(state, place);

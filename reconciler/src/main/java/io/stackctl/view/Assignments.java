@@ -9,6 +9,8 @@ import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.FileReference;
+import io.stackctl.spec.Pace;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +30,7 @@ final class Assignments {
                 .get(task.service())
                 .filter(service -> !service.version().equals(task.version()))
                 .flatMap(service -> state.specs().get(service.spec()))
-                .map(current -> ProjectLifecycle.withCurrentLifecycle(taskSpec, current))
+                .map(current -> withCurrentSettings(taskSpec, current))
                 .orElse(taskSpec);
         var files = new ArrayList<AssignedFile>();
         for (var reference : spec.container().secrets()) {
@@ -43,6 +45,25 @@ final class Assignments {
         }
         return new TaskAssignment(
                 task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), files);
+    }
+
+    /** Applies the settings that agents read and that change in place. A task keeps the lease that it started with. */
+    private static ServiceSpec withCurrentSettings(ServiceSpec task, ServiceSpec current) {
+        ServiceSpec spec = ProjectLifecycle.withCurrentLifecycle(task, current);
+        if (haveSameSettings(spec, current)) {
+            return spec;
+        }
+        return spec.withRestart(current.restart())
+                .withPace(new Pace(
+                        task.pace().drain(),
+                        current.pace().progressDeadline(),
+                        task.pace().lease()));
+    }
+
+    /** Whether the specs agree on the in-place settings that agents read for every service. */
+    static boolean haveSameSettings(ServiceSpec one, ServiceSpec other) {
+        return one.restart().equals(other.restart())
+                && one.pace().progressDeadline().equals(other.pace().progressDeadline());
     }
 
     /** Returns empty until the network has a subnet and this node has a gateway on it. */

@@ -121,7 +121,7 @@ public record Pictures(
                 }
                 case Change.PutService(var service) -> {
                     services.add(service.id());
-                    if (changesProjectSpec(after, service.id())) {
+                    if (changesProjectSpec(after, service.id()) || changesAgentSettings(after, service.id())) {
                         after.tasks().of(service.id()).forEach(task -> tasks.add(task.key()));
                     }
                 }
@@ -193,6 +193,14 @@ public record Pictures(
                         withBridges(endpoints(guard, attached, after, tasks), after, bridgeNetworks),
                         changedNodes.isEmpty() ? common.nodes() : TransitNodes.of(after),
                         addresses(guard, after, services));
+    }
+
+    private boolean changesAgentSettings(ClusterState after, ServiceId id) {
+        var previous = state.services().get(id).map(Service::spec).flatMap(state.specs()::get);
+        var current = after.services().get(id).map(Service::spec).flatMap(after.specs()::get);
+        return previous.isPresent()
+                && current.isPresent()
+                && !Assignments.haveSameSettings(previous.get(), current.get());
     }
 
     /**

@@ -1,8 +1,11 @@
 package io.stackctl.simulation;
 
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.release.Scaling;
 import io.stackctl.spec.Mode;
+import io.stackctl.spec.Rollout;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -20,6 +23,8 @@ final class ManualChanges {
 
     /** Services that were ever changed manually: a rollback need not bring them to a file's version. */
     final SortedSet<String> everChanged = new TreeSet<>();
+
+    private ClusterState previous = ClusterState.EMPTY;
 
     /** Forgets the manual changes to a service that a later command has overridden. */
     void override(String service) {
@@ -53,6 +58,8 @@ final class ManualChanges {
         for (var name : List.copyOf(images.keySet())) {
             world.service(name).ifPresent(service -> checkImage(world, service));
         }
+        replicas.entrySet().removeIf(scale -> isFailedScaleUp(world, scale.getKey(), scale.getValue()));
+        previous = world.state;
         replicas.forEach((name, count) -> world.service(name)
                 .ifPresent(service -> Violation.unless(
                         world.state.spec(service).mode().equals(new Mode.Replicated(count)),
@@ -67,13 +74,31 @@ final class ManualChanges {
         if (spec.container().image().equals(images.get(service.name()))) {
             return;
         }
-        var why = switch (service.progress()) {
+
+        Violation.unless(rollbackReason(service).startsWith(ROLLED_BACK), "update of %s was undone", service.name());
+        images.remove(service.name());
+    }
+
+    /** Whether the added replicas have just failed, and the service's own failure action has undone nothing but the count. */
+    private boolean isFailedScaleUp(World world, String name, int count) {
+        Service service = world.service(name).orElseThrow();
+        var spec = world.state.spec(service);
+        return rollbackReason(service).startsWith(ROLLED_BACK)
+                && spec.update().onFailure() == Rollout.OnFailure.ROLLBACK
+                && spec.mode() instanceof Mode.Replicated(int restored)
+                && restored < count
+                && previous.services()
+                        .get(service.id())
+                        .filter(before -> Scaling.only(previous.spec(before), spec))
+                        .isPresent();
+    }
+
+    private static String rollbackReason(Service service) {
+        return switch (service.progress()) {
             case Progress.Rolling rolling -> rolling.why().orElse("");
             case Progress.RolledBack back -> back.why();
             case Progress.Paused paused -> paused.direction() == Progress.Direction.BACK ? ROLLED_BACK : "";
             case Progress.Settled _ -> "";
         };
-        Violation.unless(why.startsWith(ROLLED_BACK), "update of %s was undone", service.name());
-        images.remove(service.name());
     }
 }

@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
@@ -11,6 +12,7 @@ import io.stackctl.plan.Effect;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -73,7 +75,7 @@ final class PlanHappens implements Invariant {
         }
         int planned = step instanceof PlanStep.Change(var _, var _, Effect.TasksReplaced effect) ? effect.tasks() : 0;
         Map<Slot, Task> now = tasksBySlot(world.state, service);
-        int restarted = 0;
+        int restarted = movedGlobalTasks(service, now);
         for (Task was : tasksBySlot(before, service).values()) {
             Task is = now.get(was.slot());
             if (is == null || is.id().equals(was.id())) {
@@ -105,5 +107,20 @@ final class PlanHappens implements Invariant {
                     .ifPresent(task -> tasks.put(place.slot(), task));
         }
         return tasks;
+    }
+
+    /** A global task has moved if the new constraints removed one node and added another. */
+    private int movedGlobalTasks(Service service, Map<Slot, Task> now) {
+        Map<Slot, Task> earlier = tasksBySlot(before, service);
+        int removed = 0;
+        int added = 0;
+        for (Node node : before.nodes()) {
+            Slot slot = new Slot.OnNode(node.id());
+            boolean wasAllowed = node.availability() != Node.Availability.DRAIN
+                    && Constraints.match(before.spec(service).placement().constraints(), node);
+            removed += wasAllowed && earlier.containsKey(slot) && !now.containsKey(slot) ? 1 : 0;
+            added += !wasAllowed && !earlier.containsKey(slot) && now.containsKey(slot) ? 1 : 0;
+        }
+        return Math.min(removed, added);
     }
 }

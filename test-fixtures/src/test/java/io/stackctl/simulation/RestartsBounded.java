@@ -43,7 +43,8 @@ final class RestartsBounded implements Invariant {
                 .runningSince()
                 .map(since -> Duration.between(since, ended.status().at()).toMinutes() >= 10)
                 .orElse(false);
-        var policy = state.spec(ended.spec()).restart();
+        var policy =
+                state.spec(state.services().get(ended.service()).orElseThrow()).restart();
         boolean asPlanned = ended.phase() == Phase.COMPLETE
                 && policy.condition() == Restart.Condition.ANY
                 && policy.delay().toSeconds() >= 30;

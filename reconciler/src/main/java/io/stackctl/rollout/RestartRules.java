@@ -1,0 +1,60 @@
+package io.stackctl.rollout;
+
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
+import java.time.Instant;
+
+/** Decides whether a restart policy gives a slot another task. */
+public final class RestartRules {
+    private RestartRules() {}
+
+    /** {@code job} is true if the task is meant to run to completion. */
+    public static boolean allowsRestart(Restart policy, boolean job, Task ended) {
+        return allows(policy.condition(), job, ended.phase()) && !exhausted(policy, ended);
+    }
+
+    /** Whether the slot has given up, although the spec's policy would have restarted it. */
+    public static boolean revives(ServiceSpec spec, Place place) {
+        return place.finalAttempt()
+                .filter(last -> allowsRestart(spec.restart(), spec.mode().job(), last))
+                .isPresent();
+    }
+
+    /** Whether the task is a restart whose delay has not elapsed. */
+    public static boolean awaitsDelay(Task task, Instant now) {
+        return task.desired() == Desired.READY
+                && task.alive()
+                && task.occupiesSlot()
+                && task.attempts().total() > 0
+                && task.notBefore().isAfter(task.createdAt())
+                && task.notBefore().isAfter(now);
+    }
+
+    private static boolean allows(Restart.Condition condition, boolean job, Phase end) {
+        return switch (condition) {
+            case NONE -> false;
+            case ON_FAILURE -> end != Phase.COMPLETE;
+            case ANY -> !job || end != Phase.COMPLETE;
+        };
+    }
+
+    private static boolean exhausted(Restart policy, Task ended) {
+        if (policy.maxAttempts() == 0) {
+            return false;
+        }
+        if (policy.window().isZero()) {
+            return ended.attempts().total() >= policy.maxAttempts();
+        }
+        var from = ended.status().at().minus(policy.window());
+        int inWindow = 0;
+        for (var restart : ended.attempts().recent()) {
+            inWindow += restart.isAfter(from) ? 1 : 0;
+        }
+        return inWindow >= Math.min(policy.maxAttempts(), Limits.RECENT_RESTARTS);
+    }
+}
