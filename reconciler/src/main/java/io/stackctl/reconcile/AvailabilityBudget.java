@@ -1,6 +1,7 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.reconcile.SlotRolloutState.Evidence;
@@ -23,8 +24,15 @@ record AvailabilityBudget(int servingSlots, boolean withdraws, Optional<Task> fa
             new AvailabilityBudget(Integer.MAX_VALUE, false, Optional.empty());
     private static final AvailabilityBudget WAIT = new AvailabilityBudget(0, false, Optional.empty());
 
-    static AvailabilityBudget of(
-            TickDraft draft, Service service, Rollout policy, SlotRolloutStates slots, double maxFailures) {
+    /** How many slots may fail. During a canary, the failure ratio applies to the canary's slots only. */
+    static double maxFailures(Service service, Progress.Rolling rolling, Rollout policy) {
+        int coveredSlots = Math.min(rolling.slots(), service.canary().orElse(Integer.MAX_VALUE));
+        return policy.maxFailureRatio() * Math.max(1, coveredSlots);
+    }
+
+    static AvailabilityBudget of(TickDraft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots) {
+        Rollout policy = RolloutMonitor.policy(draft, service, rolling);
+        double maxFailures = maxFailures(service, rolling, policy);
         if (policy.onFailure() == Rollout.OnFailure.CONTINUE || !SlotHealth.isLongRunning(draft.spec(service))) {
             return UNLIMITED;
         }
@@ -56,7 +64,7 @@ record AvailabilityBudget(int servingSlots, boolean withdraws, Optional<Task> fa
         boolean undecided = false;
         for (SlotRolloutState slot : slots.all()) {
             boolean serving = Replacement.hasServingTask(draft, slot.place());
-            if (!isUpdated(slot)) {
+            if (!slot.isUpdated()) {
                 untouched += serving ? 1 : 0;
                 continue;
             }
@@ -78,10 +86,6 @@ record AvailabilityBudget(int servingSlots, boolean withdraws, Optional<Task> fa
         // One trial in a healthy slot shows whether the slot or the spec is at fault.
         int allowed = failsInBrokenSlot ? Math.clamp(1L - trials, 0, untouched - 1) : untouched - 1;
         return new AvailabilityBudget(allowed, false, failure);
-    }
-
-    private static boolean isUpdated(SlotRolloutState slot) {
-        return slot.stage() != Stage.OUTDATED && slot.stage() != Stage.LEFT_OUT;
     }
 
     /** The slot's task of the new spec that crashed or hangs. A task that could not be placed or prepared shows nothing. */

@@ -1,11 +1,11 @@
 package io.stackctl.reconcile;
 
-import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
@@ -49,10 +49,10 @@ final class Evacuator implements Stage {
                 var allowed = Constraints.all(constraints);
                 boolean placementStable =
                         draft.allNodesKeepTasks() && constraints.isEmpty() && !Colocation.hasPeers(draft.spec(service));
-                var moves = new MoveLimiter(draft, service);
+                var gate = new ReplacementGate(draft, service);
                 draft.slotIndex(service)
                         .places()
-                        .forEach(place -> replace(draft, service, allowed, placementStable, moves, place));
+                        .forEach(place -> replace(draft, service, allowed, placementStable, gate, place));
             }
         }
     }
@@ -91,7 +91,7 @@ final class Evacuator implements Stage {
             Service service,
             Predicate<Node> allowed,
             boolean placementStable,
-            MoveLimiter moves,
+            ReplacementGate gate,
             Place place) {
         if (!(place.slot() instanceof Slot.Replica)) {
             return; // A global task is bound to its node and never moves.
@@ -106,13 +106,19 @@ final class Evacuator implements Stage {
                     && !Retry.canReschedule(draft.spec(service).restart(), old)
                     && !mustJoinGroup(draft, service, old)) {
                 stopIfEvicted(draft, service, allowed, old);
-            } else if (old.alive() && mustMove(draft, service, allowed, old) && moves.tryAcquire(old)) {
+            } else if (old.alive()
+                    && mustMove(draft, service, allowed, old)
+                    && !isLeftToRollout(draft, service, old)
+                    && gate.admits(place)) {
+                gate.begin(place);
                 var notBefore = old.notBefore().isAfter(draft.now()) ? old.notBefore() : draft.now();
                 draft.put(TaskFactory.nextAttempt(
-                        draft, service, old, predecessor(draft, old), notBefore, old.attempts()));
+                        draft, service, old, predecessor(draft, service, gate, old), notBefore, old.attempts()));
             }
         } else if (staying.size() == 2) {
-            cancelReplacement(draft, service, allowed, staying);
+            if (mustCancel(draft, service, allowed, staying) || mustBeRecreated(draft, service, gate, staying)) {
+                draft.put(TaskShutdown.begin(draft, staying.getLast(), Desired.REMOVE));
+            }
         }
     }
 
@@ -139,36 +145,61 @@ final class Evacuator implements Stage {
      * Returns the task that must end before the replacement starts, if any. A drained node still serves traffic, so a
      * start-first service runs the new task alongside the old task.
      */
-    private static Optional<TaskId> predecessor(TickDraft draft, Task old) {
-        var spec = draft.spec(old);
-        boolean startFirst = spec.order(spec.update()) == Rollout.Order.START_FIRST && !draft.isLost(old.node());
+    private static Optional<TaskId> predecessor(TickDraft draft, Service service, ReplacementGate gate, Task old) {
+        // The replacement may keep the old task's spec, whose volumes can rule out start-first.
+        boolean startFirst = Replacement.startsFirst(draft, service, old, gate.order())
+                && draft.spec(old).order(draft.spec(service).update()) == Rollout.Order.START_FIRST
+                && !draft.isLost(old.node());
         return startFirst ? Optional.empty() : Optional.of(old.id());
     }
 
     /**
-     * Cancels a replacement. If the old task's node recovered before the replacement started, the old task continues.
+     * Whether to cancel a replacement. If the old task's node recovered before the replacement started, the old task continues.
      * If the replacement's node was lost before it took over, it is removed so that the stage that created it creates
      * another, unless it may be running there and its restart policy allows no second run.
      */
-    private static void cancelReplacement(
-            TickDraft draft, Service service, Predicate<Node> allowed, List<Task> staying) {
+    private static boolean mustCancel(TickDraft draft, Service service, Predicate<Node> allowed, List<Task> staying) {
         var old = staying.getFirst();
         var next = staying.getLast();
         if (next.alive()
                 && (draft.isLost(next.node()) || isStuckOnOutOfSyncNode(draft, service, next))
                 && Retry.canReschedule(draft.spec(service).restart(), next)) {
-            draft.put(TaskShutdown.begin(draft, next, Desired.REMOVE));
-            return;
+            return true;
         }
         boolean stays = old.alive() && old.node().isPresent() && !mustMove(draft, service, allowed, old);
         boolean replacementNotStarted =
                 next.alive() && next.desired() == Desired.READY && next.after().isPresent();
-        if (stays
+        return stays
                 && replacementNotStarted
                 && !OutdatedTasks.isOutdated(draft, service, old)
-                && !OutdatedTasks.isOutdated(draft, service, next)) {
-            draft.put(new Change.PutTask(TaskShutdown.begin(draft, next, Desired.REMOVE)));
+                && !OutdatedTasks.isOutdated(draft, service, next);
+    }
+
+    /** Whether a move that has not started was created with another order than the service has now. */
+    private static boolean mustBeRecreated(TickDraft draft, Service service, ReplacementGate gate, List<Task> staying) {
+        Task old = staying.getFirst();
+        Task next = staying.getLast();
+        if (service.progress() instanceof Progress.Rolling
+                || !next.alive()
+                || next.node().isPresent()
+                || !draft.spec(next).keepsTasksOf(draft.spec(old))
+                || !Replacement.isServing(draft, old)) {
+            return false;
         }
+        if (predecessor(draft, service, gate, old).isPresent()) {
+            return next.after().isEmpty();
+        }
+        // Only once for each version, because the scheduler chooses stop-first if both tasks do not fit.
+        return next.after().isPresent()
+                && !next.version().equals(service.version())
+                && !(service.progress() instanceof Progress.Paused);
+    }
+
+    /** Updating the slot also moves it. */
+    private static boolean isLeftToRollout(TickDraft draft, Service service, Task task) {
+        return service.progress() instanceof Progress.Rolling
+                && !draft.isLost(task.node())
+                && OutdatedTasks.isOutdated(draft, service, task);
     }
 
     private static boolean mustMove(TickDraft draft, Service service, Predicate<Node> allowed, Task task) {

@@ -20,14 +20,14 @@ import io.stackctl.volume.VolumeMount;
 final class Handover {
     private Handover() {}
 
-    static void run(TickDraft draft, Service service, Place place) {
+    static void run(TickDraft draft, Service service, ReplacementGate gate, Place place) {
         var staying = place.occupants();
         if (staying.size() < 2) {
             return;
         }
         var next = staying.getLast();
         for (var old : staying.subList(0, staying.size() - 1)) {
-            if (next.alive() && canStopOld(draft, service, old, next)) {
+            if (next.alive() && canStopOld(draft, service, old, next) && gate.allowsHandover(old, next)) {
                 draft.put(TaskShutdown.begin(draft, old, Desired.SHUTDOWN));
             }
         }

@@ -9,6 +9,7 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.schedule.Group;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Place;
@@ -31,7 +32,18 @@ import java.util.stream.Collectors;
 /** Assigns tasks to nodes, and records the reason on each task that cannot be scheduled. */
 final class Placer implements Stage {
     /** An unscheduled task, with the older tasks of its slot whose resources are released by the time it starts. */
-    private record Candidate(Service service, Task task, List<Task> predecessors, Optional<Task> overlapping) {}
+    private record Candidate(
+            Service service,
+            ReplacementGate gate,
+            Place place,
+            Task task,
+            List<Task> predecessors,
+            Optional<Task> overlapping) {
+        /** Whether this replacement has given up its share of the parallelism, because it found no node. */
+        boolean gaveWay() {
+            return SlotAvailability.lacksNode(task) && place.occupants().size() > 1;
+        }
+    }
 
     @Override
     public void run(TickDraft draft) {
@@ -87,6 +99,7 @@ final class Placer implements Stage {
                 continue;
             }
             var portWaitReason = Ports.waitReason(service);
+            var gate = new ReplacementGate(draft, service);
             for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
                     // Preparation also counts as an attempt: an unavailable image must not be pulled again without a
@@ -96,7 +109,7 @@ final class Placer implements Stage {
                         if (portWaitReason.isPresent()) {
                             markPending(draft, service, task, new WaitReason.Network(portWaitReason.get()));
                         } else {
-                            candidates.add(candidate(service, place, task));
+                            candidates.add(candidate(service, gate, place, task));
                         }
                     }
                 }
@@ -105,7 +118,7 @@ final class Placer implements Stage {
         return candidates;
     }
 
-    private static Candidate candidate(Service service, Place place, Task task) {
+    private static Candidate candidate(Service service, ReplacementGate gate, Place place, Task task) {
         var older = place.tasks().stream()
                 .filter(other -> other.creationOrder().compareTo(task.creationOrder()) < 0
                         && other.alive()
@@ -114,9 +127,11 @@ final class Placer implements Stage {
         // Only a task that waits for a predecessor to stop can reuse the resources of older tasks. Once the task may
         // run, it overlaps with them.
         return task.after().isPresent() && task.desired() == Desired.READY
-                ? new Candidate(service, task, older, Optional.empty())
+                ? new Candidate(service, gate, place, task, older, Optional.empty())
                 : new Candidate(
                         service,
+                        gate,
+                        place,
                         task,
                         List.of(),
                         older.stream().filter(Task::occupiesSlot).findFirst());
@@ -150,7 +165,19 @@ final class Placer implements Stage {
         }
     }
 
+    /** A replacement that gave way passes the gate again. */
+    private static boolean awaitsItsTurn(TickDraft draft, Candidate candidate) {
+        boolean waits = candidate.gaveWay() && !candidate.gate().admits(candidate.place());
+        if (waits) {
+            draft.keepAwake(candidate.service());
+        }
+        return waits;
+    }
+
     private static void placeAlone(TickDraft draft, NodeLoads loads, Candidate candidate) {
+        if (awaitsItsTurn(draft, candidate)) {
+            return;
+        }
         // The replaced tasks hold their resources only until this task starts.
         candidate.predecessors().forEach(loads::remove);
         var task = candidate.task();
@@ -166,13 +193,15 @@ final class Placer implements Stage {
 
     private static void placeWithVolumes(
             TickDraft draft, NodeLoads loads, DueFailovers failovers, Candidate candidate) {
+        if (awaitsItsTurn(draft, candidate)) {
+            return;
+        }
         var task = candidate.task();
         candidate.predecessors().forEach(loads::remove);
         var decision = draft.volumes().place(draft.state(), loads, task.spec(), task.slot());
         candidate.predecessors().forEach(loads::add);
         switch (decision) {
-            case VolumeScheduler.Decision.Placed(var node, var records) ->
-                place(draft, candidate.service(), task, node, records);
+            case VolumeScheduler.Decision.Placed(var node, var records) -> place(draft, candidate, node, records);
             case VolumeScheduler.Decision.Waiting(var reason) -> {
                 if (!fallBackToStopFirst(
                         draft,
@@ -211,15 +240,21 @@ final class Placer implements Stage {
                     task,
                     new WaitReason.Unschedulable(placements.reasons().getOrDefault(task.key(), "no suitable node")));
         } else {
-            place(draft, candidate.service(), task, node, List.of());
+            place(draft, candidate, node, List.of());
         }
     }
 
-    private static void place(TickDraft draft, Service service, Task task, NodeId node, List<Change> volumes) {
+    private static void place(TickDraft draft, Candidate candidate, NodeId node, List<Change> volumes) {
+        Task task = candidate.task();
         switch (Addresses.allocateGateways(draft, task, node)) {
             case Addresses.Allocation.Unavailable(var reason, var _) ->
-                markPending(draft, service, task, new WaitReason.Network(reason));
+                markPending(draft, candidate.service(), task, new WaitReason.Network(reason));
             case Addresses.Allocation.Allocated(var gateways) -> {
+                if (candidate.gaveWay()) {
+                    candidate.gate().begin(candidate.place());
+                    // Its progress deadline starts now.
+                    task = task.dueFrom(draft.now());
+                }
                 var changes = new ArrayList<Change>(gateways);
                 changes.addAll(volumes);
                 changes.add(new Change.PutTask(

@@ -3,11 +3,14 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.archive.ArchiveConfigs;
@@ -34,6 +37,38 @@ final class Replacement {
                 && !draft.isLost(task.node());
     }
 
+    static boolean isOnDrainedNode(TickDraft draft, Place place) {
+        return place.isOccupied()
+                && place.occupants()
+                        .getFirst()
+                        .node()
+                        .flatMap(draft.state().nodes()::get)
+                        .filter(node -> node.availability() == Node.Availability.DRAIN)
+                        .isPresent();
+    }
+
+    /** Whether this is a global service's slot that is only {@linkplain ReplacementGate#retainedSlots retained}. */
+    static boolean isOnExcludedNode(TickDraft draft, Service service, Place place) {
+        return place.slot() instanceof Slot.OnNode(var id)
+                && draft.state()
+                        .nodes()
+                        .get(id)
+                        .filter(node -> !Constraints.match(
+                                draft.spec(service).placement().constraints(), node))
+                        .isPresent();
+    }
+
+    /** Whether the replacement runs beside the old task. */
+    static boolean startsFirst(TickDraft draft, Service service, Task old, Rollout.Order order) {
+        return order == Rollout.Order.START_FIRST
+                // No task starts beside a leased one, even if the update removes the lease.
+                && draft.spec(old).pace().lease().isEmpty()
+                // A new volume takes over the old task's writable copy of uploaded files, so that task must have
+                // stopped.
+                && !ArchiveConfigs.mountsVolumeOverWritableCopy(
+                        draft.spec(service).container(), draft.spec(old).container());
+    }
+
     /**
      * Atomically puts a new task into the slot. The best old task stays until the new task can take over; tasks that
      * are not running stop immediately.
@@ -41,15 +76,7 @@ final class Replacement {
     static void replace(TickDraft draft, Service service, Place place, Rollout.Order order, Attempts attempts) {
         var old = bestTask(place);
         boolean keepsOld = old.filter(Replacement::isStartingOrRunning).isPresent();
-        // Use stop-first if the new task mounts a volume where the old task has a writable copy of uploaded files. The
-        // volume takes over that copy when the new task starts, so the old task must have stopped writing.
-        boolean startFirst = order == Rollout.Order.START_FIRST
-                && keepsOld
-                // No task starts beside a leased one, even if the update removes the lease.
-                && draft.spec(old.orElseThrow()).pace().lease().isEmpty()
-                && !ArchiveConfigs.mountsVolumeOverWritableCopy(
-                        draft.spec(service).container(),
-                        draft.spec(old.orElseThrow()).container());
+        boolean startFirst = keepsOld && startsFirst(draft, service, old.orElseThrow(), order);
         Optional<TaskId> after = startFirst
                 ? Optional.empty()
                 : Optional.of(old.orElse(place.newest()).id());
@@ -117,6 +144,13 @@ final class Replacement {
         return task.alive() && task.phase().compareTo(Phase.STARTING) >= 0;
     }
 
+    /** Such a move does not wait for the slot's turn in the rollout. */
+    private static boolean leavesLostNode(TickDraft draft, List<Task> tasks) {
+        return tasks.size() == 2
+                && draft.isLost(tasks.getFirst().node())
+                && tasks.getFirst().version().equals(tasks.getLast().version());
+    }
+
     /**
      * Stops redundant tasks, which would otherwise start and take over from a working task. There are two cases. A
      * rollback keeps the surviving tasks of the previous spec, so the newer, outdated tasks in their slots are stopped.
@@ -128,7 +162,7 @@ final class Replacement {
             boolean allOutdated = staying.stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task));
             boolean oldestIsCurrent =
                     !staying.isEmpty() && !OutdatedTasks.isOutdated(draft, service, staying.getFirst());
-            if (staying.size() < 2 || !(allOutdated || oldestIsCurrent)) {
+            if (staying.size() < 2 || !(allOutdated || oldestIsCurrent) || leavesLostNode(draft, staying)) {
                 continue;
             }
             var kept = allOutdated ? bestTask(place).orElseThrow() : staying.getFirst();

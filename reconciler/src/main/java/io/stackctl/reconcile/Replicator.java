@@ -31,7 +31,9 @@ final class Replicator implements Stage {
                     spec,
                     draft.slotIndex(service).places(),
                     draft.state().nodes());
-            var held = StopOrder.deferredSlots(draft, service, slots.surplus());
+            var held = service.stopped()
+                    ? StopOrder.deferredSlots(draft, service, slots.surplus())
+                    : new ReplacementGate(draft, service).retainedSlots(slots);
             slots.surplus().stream().filter(place -> !held.contains(place)).forEach(place -> clearSlot(draft, place));
             if (spec.schedule().isPresent()) {
                 ScheduledRuns.startIfDue(draft, service, spec.schedule().get());

@@ -57,7 +57,7 @@ final class RolloutStep {
 
         int canaryLimit = Canary.remainingSlots(draft, service); // Unlimited without a canary.
         List<Place> toUpdate = canaryLimit > 0 ? slots.inStage(SlotRolloutState.Stage.OUTDATED) : List.of();
-        var budget = AvailabilityBudget.of(draft, service, policy, slots, maxFailures());
+        var budget = AvailabilityBudget.of(draft, service, rolling, slots);
         if (budget.withdraws() && withdrawReplacements()) {
             return;
         }
@@ -76,8 +76,7 @@ final class RolloutStep {
 
         int inProgress = slots.count(SlotRolloutState.Stage.IN_WORK);
         if (!toUpdate.isEmpty()) {
-            int limit = Math.min(freeSlots(policy, inProgress), canaryLimit);
-            replaceWithin(budget, toUpdate, limit);
+            replaceWithin(budget, toUpdate, canaryLimit);
             return;
         }
         if (inProgress == 0 && !draft.reachedChangeLimit()) {
@@ -105,16 +104,14 @@ final class RolloutStep {
     }
 
     /** Fails the rollout once the budget allows no further slot, and the spec can no longer recover. */
-    private void replaceWithin(AvailabilityBudget budget, List<Place> toUpdate, int limit) {
-        long unavailable = toUpdate.stream()
-                .filter(place -> !Replacement.hasServingTask(draft, place))
-                .count();
-        long allowed = unavailable + budget.servingSlots();
-        if (allowed > 0) {
-            replaceBrokenFirst(draft, service, policy, toUpdate, (int) Math.min(limit, allowed));
-        } else {
+    private void replaceWithin(AvailabilityBudget budget, List<Place> toUpdate, int canaryLimit) {
+        if (budget.servingSlots() == 0
+                && toUpdate.stream().allMatch(place -> Replacement.hasServingTask(draft, place))) {
             budget.failure().ifPresent(this::fail);
+            return;
         }
+        int limit = new ReplacementGate(draft, service, slots, budget).updatable(toUpdate);
+        replaceBrokenFirst(draft, service, policy, toUpdate, Math.min(limit, canaryLimit));
     }
 
     private void fail(Task failed) {
@@ -129,10 +126,8 @@ final class RolloutStep {
                 .count();
     }
 
-    /** How many slots may fail. During a canary, the failure ratio applies to the canary's slots only. */
     private double maxFailures() {
-        int coveredSlots = Math.min(rolling.slots(), service.canary().orElse(Integer.MAX_VALUE));
-        return policy.maxFailureRatio() * Math.max(1, coveredSlots);
+        return AvailabilityBudget.maxFailures(service, rolling, policy);
     }
 
     private boolean toleratesFailures() {
@@ -205,11 +200,6 @@ final class RolloutStep {
         draft.put(List.of(new Change.PutService(service.with(outcome))));
     }
 
-    /** How many more slots the parallelism allows to be replaced now. A parallelism of 0 is unlimited. */
-    static int freeSlots(Rollout policy, int inProgress) {
-        return policy.parallelism() == 0 ? Integer.MAX_VALUE : policy.parallelism() - inProgress;
-    }
-
     /** Replaces up to {@code limit} slots. Those that are not serving come first, because that causes no downtime. */
     static void replaceBrokenFirst(TickDraft draft, Service service, Rollout policy, List<Place> outdated, int limit) {
         if (limit <= 0) {
@@ -221,7 +211,10 @@ final class RolloutStep {
         // A crash-looping task may be serving at this moment.
         brokenFirst.sort(Comparator.comparing((Place place) -> Replacement.hasServingTask(draft, place))
                 .thenComparing(
-                        place -> !SlotHealth.isOnProbation(draft.spec(service), place, place.newest(), draft.now())));
+                        place -> !SlotHealth.isOnProbation(draft.spec(service), place, place.newest(), draft.now()))
+                // A drain waits for these slots, but they may find no node, which would use up a canary.
+                .thenComparing(place -> Replacement.isOnDrainedNode(draft, place)
+                        == service.canary().isPresent()));
         for (Place place : brokenFirst.subList(0, Math.min(limit, brokenFirst.size()))) {
             Replacement.replace(draft, service, place, order, broken.attemptsOfReplacement(place));
         }

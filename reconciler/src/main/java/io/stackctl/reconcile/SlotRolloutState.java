@@ -1,6 +1,7 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.schedule.Place;
 import java.util.Optional;
 
@@ -15,6 +16,19 @@ record SlotRolloutState(Place place, Stage stage, Optional<Task> failure, Eviden
         this(place, stage, failure, Evidence.NONE);
     }
 
+    boolean isUpdated() {
+        return stage != Stage.OUTDATED && stage != Stage.LEFT_OUT;
+    }
+
+    boolean lacksNode() {
+        return place.newest().occupiesSlot() && SlotAvailability.lacksNode(place.newest());
+    }
+
+    /** A replacement without a node gives way to the other slots, and passes the gate again before it gets one. */
+    boolean usesParallelism() {
+        return stage == Stage.IN_WORK && !(lacksNode() && place.occupants().size() > 1);
+    }
+
     enum Evidence {
         /** Nothing speaks against the spec. */
         NONE,
@@ -27,7 +41,7 @@ record SlotRolloutState(Place place, Stage stage, Optional<Task> failure, Eviden
     enum Stage {
         /** The slot has yet to be updated. */
         OUTDATED,
-        /** The slot is being updated, and counts toward the update's parallelism limit. */
+        /** The slot is being updated. */
         IN_WORK,
         /**
          * The slot's new task is serving and is only monitored. Also used for a failed slot, which must not block the

@@ -25,11 +25,11 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         var all = new ArrayList<SlotRolloutState>();
         var broken = new BrokenSlots(draft, service);
         for (var place : draft.slotIndex(service).places()) {
-            if (place.inUse()) {
+            if (place.inUse() && !Replacement.isOnExcludedNode(draft, service, place)) {
                 all.add(of(draft, service, rolling, broken, place));
             }
         }
-        return new SlotRolloutStates(all);
+        return new SlotRolloutStates(UnplacedSlots.classify(draft, service, rolling, all));
     }
 
     int count(SlotRolloutState.Stage stage) {
@@ -205,7 +205,8 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 () -> place.finalAttempt().filter(task -> !OutdatedTasks.isOutdated(draft, service, task)));
     }
 
-    private static boolean serves(TickDraft draft, Service service, Task task) {
+    /** Whether every node sends traffic to the task. */
+    static boolean serves(TickDraft draft, Service service, Task task) {
         return task.alive()
                 && task.serving() instanceof Serving.In(var since)
                 && since.compareTo(draft.appliedEverywhere(service)) <= 0;

@@ -22,9 +22,10 @@ final class Starter implements Stage {
             if (service.removing()) {
                 continue;
             }
+            var replacements = new ReplacementGate(draft, service);
             for (var place : draft.slotIndex(service).places()) {
                 if (!keepsOldTask(order, service, place)) {
-                    Handover.run(draft, service, place);
+                    Handover.run(draft, service, replacements, place);
                 }
             }
             for (var place : draft.slotIndex(service).places()) {

@@ -3,13 +3,9 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
-import io.stackctl.spec.Rollout;
-import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Performs rolling updates: moves a service's slots to its spec a few at a time, monitors the new tasks, and pauses or
@@ -45,40 +41,25 @@ final class Updater implements Stage {
         return newest.phase().failure() && !newest.shouldRun() && !OutdatedTasks.isOutdated(draft, service, newest);
     }
 
-    /** Whether the service's spec has crashed, and works in no slot. */
-    private static boolean failsEverywhere(TickDraft draft, Service service) {
-        ServiceSpec spec = draft.spec(service);
-        boolean crashed = draft.state()
-                .tasks()
-                .of(service.id())
-                .values()
-                .anyMatch(task -> task.version().equals(service.version()) && SlotHealth.crashed(spec, task));
-        return crashed && SlotHealth.isKeptRunning(spec) && !new BrokenSlots(draft, service).worksSomewhere(spec);
-    }
-
     /** Updates the slots that a rollout had to skip, such as those on a node that was paused at the time. */
     private static void updateSkippedSlots(TickDraft draft, Service service) {
         var outdated = new ArrayList<Place>();
-        int inProgress = 0;
         for (Place place : draft.slotIndex(service).places()) {
-            List<Task> tasks = place.occupants();
-            if (tasks.stream().noneMatch(task -> OutdatedTasks.isOutdated(draft, service, task))) {
-                continue;
-            }
-            boolean hasReplacement = tasks.stream().anyMatch(task -> !OutdatedTasks.isOutdated(draft, service, task));
-            if (hasReplacement) {
-                inProgress++;
-            } else if (SlotUpdates.isReplaceable(draft.state(), place) && !restartsExhausted(draft, service, place)) {
+            if (awaitsUpdate(draft, service, place)) {
                 outdated.add(place);
             }
         }
-        if (outdated.isEmpty() || draft.spec(service).mode().job()) {
-            return;
+        if (!outdated.isEmpty() && !draft.spec(service).mode().job()) {
+            int limit = new ReplacementGate(draft, service).updatable(outdated);
+            RolloutStep.replaceBrokenFirst(draft, service, draft.spec(service).update(), outdated, limit);
         }
-        Rollout policy = draft.spec(service).update();
-        if (policy.onFailure() != Rollout.OnFailure.CONTINUE && failsEverywhere(draft, service)) {
-            outdated.removeIf(place -> Replacement.hasServingTask(draft, place));
-        }
-        RolloutStep.replaceBrokenFirst(draft, service, policy, outdated, RolloutStep.freeSlots(policy, inProgress));
+    }
+
+    private static boolean awaitsUpdate(TickDraft draft, Service service, Place place) {
+        return place.isOccupied()
+                && place.occupants().stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task))
+                && SlotUpdates.isReplaceable(draft.state(), place)
+                && !Replacement.isOnExcludedNode(draft, service, place)
+                && !restartsExhausted(draft, service, place);
     }
 }

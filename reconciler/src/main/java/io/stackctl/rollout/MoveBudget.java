@@ -111,7 +111,7 @@ public record MoveBudget(ServiceSpec spec, List<SlotAvailability> slots, Instant
         return switch (slot.state()) {
             case ABSENT -> false;
             case STARTING -> true;
-            case FAILING -> slot.keepsOldTask();
+            case FAILING -> slot.keepsOldTask() && slot.task().occupiesSlot();
             case MONITORED, PROVEN ->
                 slot.keepsOldTask()
                         || !routed.test(slot.task())

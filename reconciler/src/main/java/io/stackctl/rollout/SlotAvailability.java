@@ -35,8 +35,8 @@ public record SlotAvailability(Place place, State state, Task task, Optional<Ins
     public static boolean lacksNode(Task task) {
         return task.alive()
                 && task.node().isEmpty()
-                && task.waitReason().isPresent()
-                && !task.waitsFor(WaitReason.RestartDelay.class);
+                && (task.waitsFor(WaitReason.Unschedulable.class)
+                        || task.volumeWait().isPresent());
     }
 
     static SlotAvailability of(ServiceSpec spec, Place place, Predicate<NodeId> lost, Instant now) {

@@ -71,14 +71,18 @@ public final class StandbyWork {
     public static List<Switchover> dueSwitchovers(ClusterState state, Instant now) {
         var targets = new StandbyTargets(state);
         var due = new ArrayList<Switchover>();
-        for (StandbyGroup group : StandbyGroups.located(state)) {
+        var budget = new SwitchoverBudget(state, now);
+        List<StandbyGroup> groups = StandbyGroups.located(state);
+        groups.stream().filter(StandbyGroup::isBusy).forEach(budget::begin);
+        for (StandbyGroup group : groups) {
             if (!canRead(state, group)
                     || !isDrained(state, group)
                     || now.isBefore(group.retryAt(StandbyState.Step.SWITCHOVER))) {
                 continue;
             }
             Optional<NodeId> target = group.completeCopy().map(copy -> new NodeId(copy.node()));
-            if (target.isPresent() && targets.isEligible(group, target.get())) {
+            if (target.isPresent() && targets.isEligible(group, target.get()) && budget.admits(group)) {
+                budget.begin(group);
                 due.add(new Switchover(group.names(), group.source().orElseThrow(), target.get()));
             }
         }

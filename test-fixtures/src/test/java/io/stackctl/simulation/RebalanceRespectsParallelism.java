@@ -29,7 +29,7 @@ final class RebalanceRespectsParallelism implements Invariant {
         var staying = new TreeMap<Slot, Integer>();
         var leaving = new TreeSet<Slot>();
         for (var task : world.state.tasks().of(service.id())) {
-            if (task.occupiesSlot() && task.alive()) {
+            if (task.occupiesSlot() && task.alive() && !UpdateRespectsParallelism.foundNoNode(task)) {
                 staying.merge(task.slot(), 1, Integer::sum);
                 if (task.moving()
                         && task.serving() instanceof Serving.In

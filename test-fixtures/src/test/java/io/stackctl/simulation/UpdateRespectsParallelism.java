@@ -2,10 +2,19 @@ package io.stackctl.simulation;
 
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import java.util.TreeMap;
 
 /** Without faults, a rollout to a good image replaces no more slots at a time than its parallelism. */
 final class UpdateRespectsParallelism implements Invariant {
+    /** Such a task must not block other slots. It counts again once it has a node. */
+    static boolean foundNoNode(Task task) {
+        return task.node().isEmpty()
+                && (task.waitsFor(WaitReason.Unschedulable.class)
+                        || task.volumeWait().isPresent());
+    }
+
     @Override
     public void afterCommit(World world) {
         if (!world.calm) {
@@ -26,7 +35,7 @@ final class UpdateRespectsParallelism implements Invariant {
             }
             var slots = new TreeMap<Slot, Integer>();
             for (var task : world.state.tasks().of(service.id())) {
-                if (task.occupiesSlot() && task.alive()) {
+                if (task.occupiesSlot() && task.alive() && !foundNoNode(task)) {
                     slots.merge(task.slot(), 1, Integer::sum);
                 }
             }

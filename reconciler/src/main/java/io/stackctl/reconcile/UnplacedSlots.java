@@ -1,0 +1,85 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.reconcile.SlotRolloutState.Evidence;
+import io.stackctl.reconcile.SlotRolloutState.Stage;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.schedule.Place;
+import io.stackctl.volume.VolumeMount;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides how long a rollout waits for the slots whose new task has no node. They wait while the others are updated. */
+final class UnplacedSlots {
+    /** Allows for the room that the rollout's last old tasks are still giving up. */
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
+
+    private final TickDraft draft;
+    private final Service service;
+    private final boolean othersInProgress;
+
+    /** When the last updated slot gave up its share of the parallelism; empty if no slot has been updated. */
+    private final Optional<Instant> lastProgress;
+
+    private UnplacedSlots(TickDraft draft, Service service, Progress.Rolling rolling, List<SlotRolloutState> slots) {
+        this.draft = draft;
+        this.service = service;
+        this.othersInProgress = slots.stream().anyMatch(SlotRolloutState::usesParallelism);
+        Duration delay = RolloutMonitor.policy(draft, service, rolling).delay();
+        this.lastProgress = slots.stream()
+                .map(slot -> slot.place().newest())
+                .filter(task -> SlotHealth.restarts(task) == 0 && !OutdatedTasks.isOutdated(draft, service, task))
+                .flatMap(task -> task.status().runningSince().stream())
+                .max(Comparator.naturalOrder())
+                .map(since -> since.isAfter(rolling.startedAt()) ? since.plus(delay) : rolling.startedAt());
+    }
+
+    static List<SlotRolloutState> classify(
+            TickDraft draft, Service service, Progress.Rolling rolling, List<SlotRolloutState> slots) {
+        if (!SlotHealth.isLongRunning(draft.spec(service)) || slots.stream().noneMatch(SlotRolloutState::lacksNode)) {
+            return slots;
+        }
+        var unplaced = new UnplacedSlots(draft, service, rolling, slots);
+        return slots.stream().map(unplaced::classify).toList();
+    }
+
+    private SlotRolloutState classify(SlotRolloutState slot) {
+        Place place = slot.place();
+        Task task = place.newest();
+        if (!slot.lacksNode() || !slot.isUpdated() || SlotHealth.restarts(task) > 0) {
+            return slot;
+        }
+        boolean unrelatedToSpec = slot.evidence() == Evidence.UNRELATED || Replacement.isOnDrainedNode(draft, place);
+        if (unrelatedToSpec && lastProgress.isPresent() && needsOperator(task) && hasWaited(task, GRACE_PERIOD)) {
+            return new SlotRolloutState(place, Stage.FAILED_FOR_GOOD, Optional.empty(), Evidence.UNRELATED);
+        }
+        if (Replacement.hasServingTask(draft, place)
+                && (slot.stage() == Stage.IN_WORK
+                        || !hasWaited(task, draft.spec(service).pace().progressDeadline()))) {
+            return new SlotRolloutState(place, Stage.IN_WORK, Optional.empty());
+        }
+        return slot;
+    }
+
+    private boolean hasWaited(Task task, Duration time) {
+        Instant since = lastProgress.filter(task.createdAt()::isBefore).orElse(task.createdAt());
+        return !othersInProgress && SlotRolloutStates.hasPassed(draft, service, since.plus(time));
+    }
+
+    /** A move, a restore or a standby can end the wait for a volume by itself. */
+    private boolean needsOperator(Task task) {
+        if (!task.waitsFor(WaitReason.Volume.class)) {
+            return task.waitsFor(WaitReason.Unschedulable.class);
+        }
+        return VolumeMount.of(draft.spec(task), task.slot()).stream()
+                .flatMap(mount -> draft.state().volumes().get(mount.name()).stream())
+                .noneMatch(volume ->
+                        volume.hasTransferOrRestore() || volume.standby().isPresent());
+    }
+}
