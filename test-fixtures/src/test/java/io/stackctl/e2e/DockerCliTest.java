@@ -174,6 +174,27 @@ class DockerCliTest {
     }
 
     @Test
+    void addedReplicasAreMonitoredWithoutAnUpdateStatus() {
+        daemon.good(
+                "service",
+                "create",
+                "--no-resolve-image",
+                "--replicas",
+                "0",
+                "--update-monitor",
+                "1h",
+                "--name",
+                "web",
+                "a:1");
+
+        docker("service", "scale", "--detach", "web=1");
+
+        assertThat(daemon.good("service", "inspect", "--format", "{{.UpdateStatus.State}}", "web"))
+                .isEqualTo("updating");
+        assertThat(docker("service", "inspect", "web")).doesNotContain("UpdateStatus");
+    }
+
+    @Test
     void quickUpdatesFollowEachOtherAndOneOfAnOldSpecIsRefused() throws IOException {
         docker("service", "create", "--detach", "--no-resolve-image", "--name", "web", "a:1");
         docker("service", "update", "--detach", "--env-add", "A=1", "web");

@@ -537,7 +537,8 @@ class StackRemediesTest {
         String settings = "image: 'app:%d', environment: ['CRASH_IF_2={{.Task.Slot}}'], deploy: {replicas: %d, "
                 + RemedyHost.QUICK.replace("update_config: {", "update_config: {failure_action: " + action + ", ")
                 + "}";
-        host.good(web(settings.formatted(1, 1)));
+        // A rollback would remove the crashing replica.
+        host.good(web(settings.formatted(1, 1).replace("failure_action: rollback", "failure_action: pause")));
         host.good("service scale -d " + web + "=2");
         host.await("doctor", "times in a row");
         boolean deploy = command.equals("deploy");

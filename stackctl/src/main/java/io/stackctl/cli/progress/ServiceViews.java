@@ -60,7 +60,11 @@ final class ServiceViews {
                 .map(task -> task.version().equals(service.service().version()))
                 .orElse(false);
         return slot.stage() == SlotView.Stage.DONE
-                && (current || !(service.service().progress() instanceof Progress.Rolling));
+                && (current || onlyScales() || !(service.service().progress() instanceof Progress.Rolling));
+    }
+
+    private boolean onlyScales() {
+        return step.orElse(null) instanceof PlanStep.Change change && change.effect() instanceof Effect.Scaled;
     }
 
     private ServiceView view() {

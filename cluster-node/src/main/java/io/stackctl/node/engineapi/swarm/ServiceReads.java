@@ -14,6 +14,7 @@ import io.stackctl.inspect.ServiceCounts;
 import io.stackctl.inspect.ServiceDetails;
 import io.stackctl.inspect.StateObjects;
 import io.stackctl.node.engineapi.http.ApiPath;
+import io.stackctl.release.Scaling;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
@@ -85,7 +86,9 @@ final class ServiceReads {
                 previous,
                 ServiceDetails.addresses(service, objects),
                 shownSpec -> SubmittedJson.of(shownSpec, objects, defaults));
-        if (service.progress() instanceof Progress.Settled && !lastUpdateReplacedTasks(spec, previous)) {
+        boolean settledInPlace =
+                service.progress() instanceof Progress.Settled && !lastUpdateReplacedTasks(spec, previous);
+        if (settledInPlace || isScaling(service, spec, previous)) {
             fields.without("UpdateStatus");
         }
         if (spec.mode().job()) {
@@ -104,6 +107,14 @@ final class ServiceReads {
                                 && spec.placement()
                                         .constraints()
                                         .equals(before.placement().constraints()))
+                        .isPresent();
+    }
+
+    /** Scaling never reports "completed", so a client that saw "updating" could wait forever. A failure is reported. */
+    private static boolean isScaling(Service service, ServiceSpec spec, Optional<ServiceSpec> previous) {
+        return service.progress() instanceof Progress.Rolling rolling
+                && rolling.direction() == Progress.Direction.FORWARD
+                && previous.filter(before -> !before.mode().equals(spec.mode()) && Scaling.only(before, spec))
                         .isPresent();
     }
 
