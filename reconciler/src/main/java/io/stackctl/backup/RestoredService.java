@@ -2,64 +2,60 @@ package io.stackctl.backup;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
-import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.spec.Mode;
+import io.stackctl.rollout.ServiceVerdict;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
 import io.stackctl.volume.VolumeOperations;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The state of a service after some of its volume copies were restored. */
-public sealed interface RestoredService {
-    /** It is stopped, scaled to zero or has completed, so no task is expected. */
-    record Idle() implements RestoredService {}
-
-    record Starting() implements RestoredService {}
-
-    /** {@code otherWait}: why a replica waits whose data was not restored. */
-    record Running(List<TaskId> tasks, Optional<String> otherWait) implements RestoredService {}
-
-    /** It will not run without an operator. */
-    record Blocked(String cause) implements RestoredService {}
-
-    static RestoredService of(ClusterState state, Service service, List<VolumeCopy> restored) {
-        List<Task> all = state.tasks().of(service.id()).values().toList();
-        if (service.stopped() || state.spec(service).mode().equals(new Mode.Replicated(0))) {
-            return new Idle();
-        }
-        if (all.stream().noneMatch(Task::occupiesSlot)) {
-            boolean failed = all.stream()
-                    .max(Comparator.comparing(Task::creationOrder))
-                    .filter(last -> last.phase().failure())
-                    .isPresent();
-            return failed ? new Blocked("its last task has failed") : new Idle();
-        }
-        var running = new ArrayList<TaskId>();
-        Optional<String> wait = Optional.empty();
-        for (Task task : all) {
-            boolean lost = task.node().isPresent() && VolumeOperations.isLost(state, task);
-            boolean onRestoredNode =
-                    restored.stream().anyMatch(copy -> task.node().equals(Optional.of(copy.node())));
-            if (!task.occupiesSlot() || (lost && !onRestoredNode)) {
-                continue;
-            }
-            if (task.phase() == Phase.RUNNING && !lost) {
-                running.add(task.id());
-            } else if (task.volumeWait().isEmpty() || awaitsScheduler(state, task)) {
-                return new Starting();
-            } else if (onRestoredNode || ownsRestoredCopy(state, service, task, restored)) {
-                return new Blocked(task.volumeWait().get());
+/**
+ * The slots of a service that must be up after some of its volume copies were restored.
+ *
+ * @param places empty if no task is expected
+ * @param otherWait why a replica waits whose data was not restored
+ */
+public record RestoredService(List<Place> places, Optional<String> otherWait) {
+    /** Slots that are down for another reason count only if the service has no others. */
+    public static RestoredService of(
+            ClusterState state, Service service, List<VolumeCopy> restored, Instant restoredAt) {
+        List<Place> all = Place.all(state.tasks().of(service.id()));
+        var affected = new ArrayList<Place>();
+        var others = new ArrayList<Place>();
+        Optional<String> otherWait = Optional.empty();
+        for (Place place :
+                Slots.of(service, state.spec(service), all, state.nodes()).kept()) {
+            Task task = ServiceVerdict.currentTask(place);
+            if (!task.occupiesSlot()) {
+                if (task.phase().failure()) {
+                    (task.status().at().isAfter(restoredAt) ? affected : others).add(place);
+                }
+            } else if (isAffected(state, service, task, restored)) {
+                affected.add(place);
             } else {
-                wait = task.volumeWait();
+                others.add(place);
+                otherWait = otherWait.or(task::volumeWait);
             }
         }
-        return running.isEmpty() ? new Blocked(wait.orElse("its node is down")) : new Running(running, wait);
+        return new RestoredService(affected.isEmpty() ? others : affected, otherWait);
+    }
+
+    private static boolean isAffected(ClusterState state, Service service, Task task, List<VolumeCopy> restored) {
+        if (restored.stream().anyMatch(copy -> task.node().equals(Optional.of(copy.node())))) {
+            return true;
+        }
+        if (task.node().isPresent() && VolumeOperations.isLost(state, task)) {
+            return false;
+        }
+        return task.volumeWait().isEmpty()
+                || awaitsScheduler(state, task)
+                || ownsRestoredCopy(state, service, task, restored);
     }
 
     /** A task keeps waiting for a committed restore until the scheduler's next pass. */

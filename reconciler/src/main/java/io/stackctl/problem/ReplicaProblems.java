@@ -7,15 +7,14 @@ import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
-import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Duration;
@@ -104,7 +103,7 @@ final class ReplicaProblems {
             }
             current = task;
         }
-        if (current.awaitsNextRun(now) || hasFinishedItsWork(current)) {
+        if (ServiceVerdict.ofTask(spec, current, now) instanceof ServiceVerdict.Idle) {
             addAvailable(true);
         } else {
             outages.add(new Outage(unavailableSince(place, current), isStarting(current), describe(current)));
@@ -151,7 +150,8 @@ final class ReplicaProblems {
     }
 
     private boolean isServing(Task task) {
-        boolean routed = task.serving() instanceof Serving.In || ProjectLifecycle.isOneShot(spec);
+        boolean routed =
+                ServiceVerdict.ofTask(spec, task, now) instanceof ServiceVerdict.Up || ProjectLifecycle.isOneShot(spec);
         return routed && isReportedHealthy(task) && !isOnDownNode(task);
     }
 
@@ -159,11 +159,6 @@ final class ReplicaProblems {
         return task.phase() == Phase.RUNNING
                 && !task.status().processExited()
                 && !task.status().unhealthy();
-    }
-
-    private boolean hasFinishedItsWork(Task task) {
-        Restart restart = spec.restart();
-        return task.phase() == Phase.COMPLETE && (restart.condition() != Restart.Condition.ANY || restart.periodic());
     }
 
     private static boolean isStarting(Task task) {

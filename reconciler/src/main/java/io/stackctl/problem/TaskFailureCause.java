@@ -17,6 +17,15 @@ public final class TaskFailureCause {
                 .orElseGet(() -> oneLine(status.message()));
     }
 
+    /** Says why a task that has ended or does not start is not up, such as {@code task 2 failed: exit 1}. */
+    public static String whyNotUp(Task task) {
+        String name = "task " + task.slot().suffix();
+        if (task.alive()) {
+            return name + " is not up: " + task.blockedMessage().orElseGet(() -> withoutProbeOutput(task));
+        }
+        return name + (task.phase().failure() ? " failed: " : " ended: ") + withoutProbeOutput(task);
+    }
+
     /** Like {@link #of}, but never with a health check's output. */
     static String withoutProbeOutput(Task task) {
         return task.status().hasError(TaskError.Unhealthy.class) ? "unhealthy" : of(task);

@@ -10,7 +10,10 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.CrashThresholds;
+import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
@@ -18,21 +21,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 
 /** Finds the crash loop or the failed scheduled run of one service. */
 record TaskProblems(ClusterState state, Instant now, Service service, List<Task> tasks) {
 
-    /**
-     * Orders a slot's tasks so that the greatest is its current task. A live task ranks above a newer task that failed
-     * to replace it.
-     */
-    private static final Comparator<Task> CURRENT =
-            Comparator.comparing(TaskProblems::fillsSlot).thenComparing(Task::creationOrder);
+    private static final CrashThresholds THRESHOLDS =
+            new CrashThresholds(ProblemLimits.CRASH_LOOP_RESTARTS, ProblemLimits.RECOVERY_PERIOD);
 
     static void find(ClusterState state, Instant now, Service service, Problems found) {
         if (!isMonitored(state, service)) {
@@ -84,10 +80,9 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
 
     /** Reports only the first slot that has a problem. */
     private void reportCrashLoop(Problems found) {
-        Map<Slot, Task> currentTasks = new TreeMap<>();
-        tasks.forEach(task -> currentTasks.merge(task.slot(), task, BinaryOperator.maxBy(CURRENT)));
-        for (Task task : currentTasks.values()) {
-            Optional<String> problem = describeProblem(task);
+        for (Place place : Place.all(tasks)) {
+            Task task = ServiceVerdict.currentTask(place);
+            Optional<String> problem = describeProblem(place, task);
             if (problem.isPresent()) {
                 add(found, ProblemKind.CRASH_LOOP, "task " + task.slot().suffix() + " " + problem.get());
                 return;
@@ -98,12 +93,12 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
         }
     }
 
-    private Optional<String> describeProblem(Task task) {
-        if (isCrashLooping(task)) {
-            Optional<Task> lastExit = newest(other -> other.slot().equals(task.slot()) && exited(other));
+    private Optional<String> describeProblem(Place place, Task task) {
+        ServiceVerdict verdict = ServiceVerdict.ofSlot(state.spec(service), place, now, THRESHOLDS);
+        if (verdict instanceof ServiceVerdict.CrashLooping(int restarts, var lastExit)) {
             String cause = lastExit.map(last -> ": " + TaskFailureCause.withoutProbeOutput(last))
                     .orElse("");
-            return Optional.of("was restarted " + SlotHealth.restarts(task) + " times in a row" + cause);
+            return Optional.of("was restarted " + restarts + " times in a row" + cause);
         }
         if (wasEvicted(task)) {
             return Optional.of("was stopped on its node, and its restart policy allows no replacement");
@@ -113,12 +108,6 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             return Optional.of("failed and is not restarted: " + TaskFailureCause.withoutProbeOutput(task));
         }
         return Optional.empty();
-    }
-
-    private boolean isCrashLooping(Task task) {
-        return fillsSlot(task)
-                && SlotHealth.restarts(task) >= ProblemLimits.CRASH_LOOP_RESTARTS
-                && !hasRunFor(task, ProblemLimits.RECOVERY_PERIOD);
     }
 
     /** A fresh task has to run for the recovery period, and a restarted one long enough to reset its backoff. */

@@ -158,16 +158,6 @@ public final class SlotHealth {
                 .plus(spec.update().monitor()));
     }
 
-    /** The latest of several consecutive crashes, if that task had come up and its successor has not outlived it. */
-    public static Optional<Task> crashLoop(ServiceSpec spec, Place place, Instant now) {
-        Task task = place.newest();
-        if (restarts(task) < 2 || !task.occupiesSlot() || !isKeptRunning(spec)) {
-            return Optional.empty();
-        }
-        return previousExit(place, task)
-                .filter(crash -> crashed(spec, crash) && uptime(task, now).compareTo(lifetime(crash)) < 0);
-    }
-
     /** How long the task had been up when it ended. */
     public static Duration lifetime(Task ended) {
         return uptime(ended, ended.status().at());

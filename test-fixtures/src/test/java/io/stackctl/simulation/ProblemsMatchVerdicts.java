@@ -1,10 +1,8 @@
 package io.stackctl.simulation;
 
 import io.stackctl.cli.progress.Verdict;
-import io.stackctl.cluster.OwningStack;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
-import io.stackctl.rollout.SlotHealth;
 import io.stackctl.view.StackPhase;
 import java.util.Map;
 import java.util.Optional;
@@ -22,21 +20,11 @@ final class ProblemsMatchVerdicts implements Invariant {
     @Override
     public void afterStep(World world) {
         for (var stack : OperatorScript.STACKS) {
-            var verdict = operator.verdict(stack).filter(found -> !awaitsThirdRestart(world, stack, found));
+            var verdict = operator.verdict(stack);
             if (!verdict.equals(checked.put(stack, verdict)) && verdict.isPresent()) {
                 check(world, stack, verdict.get());
             }
         }
-    }
-
-    /** After a release has settled, the CLI reports a crash loop at the second restart, and a webhook at the third. */
-    private static boolean awaitsThirdRestart(World world, String stack, Verdict verdict) {
-        return verdict instanceof Verdict.Failed(var why, var _)
-                && why.contains(" is crash-looping: ")
-                && world.tasks().stream()
-                        .noneMatch(task -> task.occupiesSlot()
-                                && SlotHealth.restarts(task) >= 3
-                                && OwningStack.of(world.state, task.service()).equals(Optional.of(stack)));
     }
 
     private static void check(World world, String stack, Verdict verdict) {

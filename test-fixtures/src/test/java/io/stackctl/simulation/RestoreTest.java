@@ -23,6 +23,8 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.rollout.CrashThresholds;
+import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeScheduler;
@@ -287,17 +289,21 @@ class RestoreTest {
     void aServiceThatStillLacksAnotherVolumeDoesNotCountAsRestored() {
         deployAndBackUp("db good:1 replicas=1 volume=data");
         steps.deploy(DATABASE);
-        assertThat(RestoredService.of(
-                        world.state, service("a_db"), List.of(new VolumeCopy("a_data", new NodeId("n0")))))
-                .isInstanceOf(RestoredService.Running.class);
+        assertThat(verdictsAfterRestoreOn("n0")).singleElement().isInstanceOf(ServiceVerdict.Up.class);
         lose("n0");
 
         steps.accepted(new OperatorCommand.Restore("a", 1, false));
         world.settle(Duration.ofSeconds(30));
 
-        assertThat(RestoredService.of(
-                        world.state, service("a_db"), List.of(new VolumeCopy("a_data", new NodeId("n1")))))
-                .isInstanceOf(RestoredService.Blocked.class);
+        assertThat(verdictsAfterRestoreOn("n1")).singleElement().isInstanceOf(ServiceVerdict.Blocked.class);
+    }
+
+    private List<ServiceVerdict> verdictsAfterRestoreOn(String node) {
+        var copies = List.of(new VolumeCopy("a_data", new NodeId(node)));
+        var spec = world.state.spec(service("a_db"));
+        return RestoredService.of(world.state, service("a_db"), copies, world.now).places().stream()
+                .map(place -> ServiceVerdict.ofSlot(spec, place, world.now, CrashThresholds.COMMAND))
+                .toList();
     }
 
     @Test

@@ -12,7 +12,10 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.problem.ProblemLimits;
+import io.stackctl.rollout.CrashThresholds;
+import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.schedule.Place;
 import io.stackctl.view.StackPhase;
 import java.time.Instant;
 import java.util.Comparator;
@@ -31,6 +34,9 @@ import java.util.function.Predicate;
  */
 public record ServiceHealth(
         Level level, State state, String reason, Optional<Task> failedTask, Optional<Instant> since) {
+
+    /** Without a recovery period, a service would look healthy between two crashes. */
+    private static final CrashThresholds THRESHOLDS = new CrashThresholds(2, ProblemLimits.RECOVERY_PERIOD);
 
     /** The most urgent level comes first. */
     public enum Level {
@@ -328,17 +334,16 @@ public record ServiceHealth(
                     other.slot().equals(task.slot()) && (other.phase().failure() || other.phase() == Phase.COMPLETE));
         }
 
-        /**
-         * Whether the task started only recently, after repeated failures. Without this check, a service would look
-         * healthy between two crashes.
-         */
         private boolean isCrashLooping(Task task) {
-            return task.alive()
-                    && SlotHealth.restarts(task) > 1
-                    && task.status()
-                            .runningSince()
-                            .filter(since -> now.isBefore(since.plus(ProblemLimits.RECOVERY_PERIOD)))
-                            .isPresent();
+            // Finding the slot's history is too costly to do for every healthy task.
+            if (SlotHealth.restarts(task) == 0) {
+                return false;
+            }
+            List<Task> history = service.tasks().stream()
+                    .filter(other -> other.slot().equals(task.slot()))
+                    .toList();
+            return ServiceVerdict.ofSlot(service.spec(), Place.all(history).getFirst(), now, THRESHOLDS)
+                    instanceof ServiceVerdict.CrashLooping;
         }
 
         private ServiceHealth healthDuringRollout() {

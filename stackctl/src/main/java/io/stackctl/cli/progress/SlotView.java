@@ -4,14 +4,11 @@ import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Phase;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
-import io.stackctl.spec.Restart;
-import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +46,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPredecessor
     static List<SlotView> of(StackStatus status, ServiceState service, Slots slots) {
         var views = new ArrayList<SlotView>();
         for (var place : slots.kept()) {
-            if (!(place.slot() instanceof Slot.OnNode(NodeId id) && isDownOrOutOfSync(id, status.nodes()))) {
+            if (ServiceVerdict.isAwaited(place, status.nodes())) {
                 views.add(of(service, place, status.at()));
             }
         }
@@ -59,44 +56,20 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPredecessor
         return List.copyOf(views);
     }
 
-    /** A global service's task on a node that is down or out of sync is not waited for. */
-    private static boolean isDownOrOutOfSync(NodeId id, List<Node> nodes) {
-        return nodes.stream()
-                .anyMatch(node ->
-                        node.id().equals(id) && (node.status().state() == Node.State.DOWN || node.isOutOfSync()));
-    }
-
     private static SlotView of(ServiceState service, Place place, Instant now) {
-        var newestFirst = place.tasks().reversed();
-        var current = newestFirst.stream()
-                .filter(task -> task.occupiesSlot() && task.alive())
-                .findFirst();
-        if (current.isEmpty()) {
-            var last = place.newest();
-            return new SlotView(place.slot(), Optional.of(last), Optional.empty(), stageAfterExit(service, last));
-        }
-        var task = current.get();
-        boolean serving = task.serving() instanceof Serving.In
-                && !service.spec().mode().job()
-                && !ProjectLifecycle.isOneShot(service.spec());
-        var failure = newestFirst.stream()
-                .filter(other -> !other.alive() && task.attempts().total() > 0)
+        Task task = ServiceVerdict.currentTask(place);
+        boolean restarted =
+                task.alive() && task.occupiesSlot() && task.attempts().total() > 0;
+        var failure = place.tasks().reversed().stream()
+                .filter(other -> restarted && !other.alive())
                 .findFirst()
                 .filter(other -> other.phase().failure());
-        return new SlotView(
-                place.slot(), current, failure, serving || task.awaitsNextRun(now) ? Stage.DONE : Stage.IN_PROGRESS);
-    }
-
-    private static Stage stageAfterExit(ServiceState service, Task task) {
-        var restart = service.spec().restart();
-        boolean canComplete =
-                service.spec().mode().job() || restart.condition() != Restart.Condition.ANY || restart.periodic();
-        if (task.phase() == Phase.COMPLETE && canComplete) {
-            return Stage.DONE;
-        }
-        // A run-once task that was lost or stopped is not replaced either.
-        boolean finished = !task.alive() && !task.shouldRun();
-        return finished || task.phase().failure() || task.phase() == Phase.COMPLETE ? Stage.FAILED : Stage.IN_PROGRESS;
+        Stage stage = switch (ServiceVerdict.ofTask(service.spec(), task, now)) {
+            case ServiceVerdict.Up _, ServiceVerdict.Idle _ -> Stage.DONE;
+            case ServiceVerdict.Blocked _ -> task.alive() ? Stage.IN_PROGRESS : Stage.FAILED;
+            case ServiceVerdict.Starting _, ServiceVerdict.CrashLooping _ -> Stage.IN_PROGRESS;
+        };
+        return new SlotView(place.slot(), Optional.of(task), failure, stage);
     }
 
     /** Returns a label such as {@code task 3}, or {@code task on node-b} for a global service. */

@@ -2,17 +2,12 @@ package io.stackctl.cli.progress;
 
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.client.state.StackStatus;
-import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
-import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.release.Release;
-import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
-import io.stackctl.view.StackPhase;
-import java.time.Instant;
+import io.stackctl.rollout.ServiceVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,12 +52,6 @@ public sealed interface Verdict {
             case PAUSED -> replaced ? new Superseded(status.stackRevision()) : paused(status, expected);
             case SETTLED -> newer ? new Superseded(status.stackRevision()) : settled(status, expected);
         };
-    }
-
-    /** Whether every slot of the service is serving, regardless of the outcome of its last rollout. */
-    static Verdict ofTasks(ServiceState service, List<Node> nodes, Instant now) {
-        return settled(new StackStatus(
-                Revision.ZERO, "", StackPhase.SETTLED, 0, List.of(service), nodes, now, Optional.empty()));
     }
 
     private static Verdict paused(StackStatus status, Expectation expected) {
@@ -133,14 +122,12 @@ public sealed interface Verdict {
             return verdict;
         }
         for (ServiceState service : status.services()) {
-            for (Place place : SlotView.slots(status, service).kept()) {
-                Optional<Task> crash = SlotHealth.crashLoop(service.spec(), place, status.at());
-                if (crash.isPresent() && expected.changes(service.name())) {
-                    return new Failed(
-                            "service " + service.shortName() + " is crash-looping: "
-                                    + TaskDescriptions.cause(crash.get()),
-                            List.of(crash.get().id().value()));
-                }
+            if (expected.changes(service.name())
+                    && service.verdict(status.nodes(), status.at()) instanceof ServiceVerdict.CrashLooping loop) {
+                Task crash = loop.lastExit().orElseThrow();
+                return new Failed(
+                        "service " + service.shortName() + " is crash-looping: " + TaskDescriptions.cause(crash),
+                        List.of(crash.id().value()));
             }
         }
         return verdict;

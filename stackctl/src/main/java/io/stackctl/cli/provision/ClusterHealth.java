@@ -3,10 +3,11 @@ package io.stackctl.cli.provision;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.Replicas;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
+import io.stackctl.rollout.SlotHealth;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -65,13 +66,13 @@ final class ClusterHealth {
     }
 
     /** Names the services that lack replicas. Jobs are left out, because their tasks are expected to exit. */
-    static List<String> serviceProblems(ClusterClient client) throws ClusterException, InterruptedException {
+    static List<String> serviceProblems(ClusterClient client, Instant now)
+            throws ClusterException, InterruptedException {
         var response = client.tasks(Optional.empty(), List.of());
         return response.services().stream()
-                .filter(service -> {
-                    var replicas = Replicas.of(service, response.nodes());
-                    return replicas.completions() == 0 && replicas.running() < replicas.desired();
-                })
+                .filter(service -> SlotHealth.isLongRunning(service.spec())
+                        && !service.service().removing())
+                .filter(service -> !service.verdict(response.nodes(), now).isUpOrIdle())
                 .map(service -> "service " + service.name() + " lacks replicas")
                 .toList();
     }

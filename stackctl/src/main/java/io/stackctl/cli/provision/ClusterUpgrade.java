@@ -75,7 +75,8 @@ public record ClusterUpgrade(
         var manager = targets.getLast().host();
         List<String> preexistingProblems;
         try (var cluster = manager.shell().connect()) {
-            preexistingProblems = ClusterHealth.serviceProblems(cluster);
+            preexistingProblems =
+                    ClusterHealth.serviceProblems(cluster, context.clock().instant());
         }
         preexistingProblems.forEach(problem ->
                 context.printNotice("WARNING: " + problem + " before the upgrade, which will not wait for it"));
@@ -227,7 +228,9 @@ public record ClusterUpgrade(
                 timeout,
                 () -> Stream.concat(
                                 ClusterHealth.nodeProblems(cluster.nodes(), _ -> true).stream(),
-                                ClusterHealth.serviceProblems(cluster).stream()
+                                ClusterHealth.serviceProblems(
+                                                cluster, context.clock().instant())
+                                        .stream()
                                         .filter(problem -> !preexistingProblems.contains(problem)))
                         .toList());
     }

@@ -7,27 +7,30 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.problem.TaskFailureCause;
+import io.stackctl.rollout.StartWatch;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeUsers;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.HashMap;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Waits until the services that mount restored volumes have started, and have stayed up. */
 final class RestoredServices {
-    private record Observation(RestoredService status, long sinceNanos) {}
-
     private final Operation operation;
     private final List<VolumeCopy> copies;
-    private final Map<ServiceId, Observation> observations = new HashMap<>();
+    private final Set<ServiceId> announced = new TreeSet<>();
+    private final long startNanos = System.nanoTime();
+    private final Instant start;
+    private final StartWatch watch;
 
     RestoredServices(Operation operation, List<VolumeCopy> copies) {
         this.operation = operation;
         this.copies = copies;
+        this.start = operation.state().at();
+        this.watch = new StartWatch(start, BackupLimits.MAX_RESTORE_MONITOR);
     }
 
     void await() throws StatusException, InterruptedException {
@@ -56,46 +59,25 @@ final class RestoredServices {
 
     private boolean hasSettled(ClusterState state, Service service) throws StatusException, InterruptedException {
         String name = service.name();
-        RestoredService status = RestoredService.of(state, service, copies);
-        if (!observations.containsKey(service.id()) && !(status instanceof RestoredService.Idle)) {
+        RestoredService restored = RestoredService.of(state, service, copies, start);
+        if (restored.places().isEmpty()) {
+            operation.warn("service " + name + " was not running"
+                    + (service.stopped() ? "; start it with `stackctl start " + name + "`" : ""));
+            return true;
+        }
+        if (announced.add(service.id())) {
             operation.reportStep("Starting " + name);
         }
-        Duration unchanged = observe(service.id(), status);
-        Duration monitor =
-                Collections.min(List.of(state.spec(service).update().monitor(), BackupLimits.MAX_RESTORE_MONITOR));
-        return switch (status) {
-            case RestoredService.Starting _ -> false;
-            case RestoredService.Idle _ -> {
-                operation.warn("service " + name + " was not running"
-                        + (service.stopped() ? "; start it with `stackctl start " + name + "`" : ""));
-                yield true;
-            }
-            case RestoredService.Blocked(String cause) -> {
-                // The scheduler or the node may not have noticed the data yet.
-                if (unchanged.compareTo(BackupLimits.MAX_RESTORE_MONITOR) >= 0) {
-                    throw Refusals.refused(failure(name, cause));
-                }
-                yield false;
-            }
-            case RestoredService.Running running -> {
-                boolean stable = unchanged.compareTo(monitor) >= 0;
-                if (stable && running.otherWait().isPresent()) {
-                    operation.warn("service " + name + " still waits: "
-                            + running.otherWait().get());
-                }
-                yield stable;
-            }
-        };
-    }
-
-    /** Returns for how long the service has had this status. */
-    private Duration observe(ServiceId service, RestoredService status) {
-        Observation last = observations.get(service);
-        if (last == null || !last.status().equals(status)) {
-            last = new Observation(status, System.nanoTime());
-            observations.put(service, last);
+        Instant now = start.plusNanos(System.nanoTime() - startNanos);
+        StartWatch.Result result = watch.observe(state.spec(service), restored.places(), now);
+        if (result instanceof StartWatch.Failed(var task)) {
+            throw Refusals.refused(failure(name, TaskFailureCause.whyNotUp(task)));
         }
-        return Duration.ofNanos(System.nanoTime() - last.sinceNanos());
+        if (result instanceof StartWatch.Done && restored.otherWait().isPresent()) {
+            operation.warn(
+                    "service " + name + " still waits: " + restored.otherWait().get());
+        }
+        return result instanceof StartWatch.Done;
     }
 
     private static String failure(String service, String cause) {

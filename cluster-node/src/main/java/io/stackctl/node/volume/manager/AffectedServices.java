@@ -4,14 +4,22 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.problem.TaskFailureCause;
+import io.stackctl.rollout.ServiceVerdict;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.rollout.StartWatch;
 import io.stackctl.schedule.Constraints;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,21 +52,23 @@ final class AffectedServices {
                     if (node.filter(Constraints.allowed(user.spec().placement()))
                             .isEmpty()) {
                         excluded.add(user.spec().name());
-                    } else if (!user.spec().mode().job()) {
+                    } else if (SlotHealth.isLongRunning(user.spec())) {
                         pinned.add(user.spec().name());
                     }
                 }
             }
             VolumeOperations.tasks(state, volume, source::equals)
                     .filter(Task::shouldRun)
-                    .map(task -> state.spec(task.spec()).name())
+                    .flatMap(task -> state.services().get(task.service()).stream())
+                    .map(Service::name)
                     .filter(pinned::contains)
                     .forEach(servicesToRestart::add);
             // Tasks that wait for the volume have no node yet.
             state.tasks()
                     .values()
                     .filter(task -> task.shouldRun() && task.node().isEmpty())
-                    .map(task -> state.spec(task.spec()).name())
+                    .flatMap(task -> state.services().get(task.service()).stream())
+                    .map(Service::name)
                     .filter(pinned::contains)
                     .forEach(servicesToRestart::add);
         }
@@ -81,47 +91,80 @@ final class AffectedServices {
             return;
         }
         client.reportStep("Starting " + String.join(", ", servicesToRestart));
-        long deadline = System.nanoTime() + VolumeLimits.START_TIMEOUT.toNanos();
-        for (var service : servicesToRestart) {
-            while (isStarting(publisher.state(), service)) {
-                var missing = missingVolume(publisher.state(), service);
-                if (missing.isPresent()) {
-                    client.warn("service " + service + " still waits: " + missing.get());
-                    break;
+        long startNanos = System.nanoTime();
+        Instant start = publisher.state().at();
+        var watch = new StartWatch(start, VolumeLimits.MAX_MONITOR);
+        var pending = new TreeSet<>(servicesToRestart);
+        while (true) {
+            ClusterState state = publisher.state();
+            Instant now = start.plusNanos(System.nanoTime() - startNanos);
+            var unsettled = new TreeSet<String>();
+            for (Service service : state.services()) {
+                if (pending.contains(service.name()) && !hasSettled(state, service, watch, start, now)) {
+                    unsettled.add(service.name());
                 }
-                client.sleepOrTimeOut(
-                        deadline,
-                        "service " + service + " is not running yet; see `stackctl service ps " + service + "`");
             }
+            if (unsettled.isEmpty()) {
+                return;
+            }
+            pending = unsettled;
+            client.sleepOrTimeOut(
+                    startNanos + VolumeLimits.START_TIMEOUT.toNanos(),
+                    failure(pending.first(), "it did not start and stay up in time"));
         }
+    }
+
+    private boolean hasSettled(ClusterState state, Service service, StartWatch watch, Instant start, Instant now)
+            throws StatusException, InterruptedException {
+        ServiceSpec spec = state.specs().get(service.spec()).orElse(null);
+        if (spec == null) {
+            throw Refusals.refused(failure(service.name(), "its spec is missing"));
+        }
+        Slots slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
+        if (service.removing() || slots.wanted() == 0) {
+            return true;
+        }
+        Optional<String> missing = missingVolume(state, service);
+        if (missing.isPresent()) {
+            client.warn("service " + service.name() + " still waits: " + missing.get());
+            return true;
+        }
+        List<Place> affected = slots.kept().stream()
+                .filter(place -> isAffected(spec, ServiceVerdict.currentTask(place), start, now))
+                .toList();
+        // If no task gets to the target, the other slots have the reason.
+        StartWatch.Result result = watch.observe(spec, affected.isEmpty() ? slots.kept() : affected, now);
+        if (result instanceof StartWatch.Failed(var task)) {
+            throw Refusals.refused(failure(service.name(), TaskFailureCause.whyNotUp(task)));
+        }
+        return result instanceof StartWatch.Done && !affected.isEmpty();
+    }
+
+    /** Replicas that run elsewhere, wait for other data or had given up earlier do not decide the result. */
+    private boolean isAffected(ServiceSpec spec, Task task, Instant start, Instant now) {
+        boolean blocked = ServiceVerdict.ofTask(spec, task, now) instanceof ServiceVerdict.Blocked;
+        if (task.node().isEmpty()) {
+            return !blocked;
+        }
+        return task.node().get().equals(target)
+                && (!blocked || task.status().at().isAfter(start));
     }
 
     /**
      * Returns the reason if a task on the target waits for another of its volumes, such as after the loss of the
      * engine's data directory.
      */
-    private Optional<String> missingVolume(ClusterState state, String service) {
+    private Optional<String> missingVolume(ClusterState state, Service service) {
         return state.tasks()
+                .of(service.id())
                 .values()
-                .filter(task -> task.node().equals(Optional.of(target))
-                        && state.spec(task.spec()).name().equals(service))
+                .filter(task -> task.node().equals(Optional.of(target)))
                 .flatMap(task -> task.volumeWait().stream())
                 .findFirst();
     }
 
-    private boolean isStarting(ClusterState state, String service) {
-        var tasks = state.tasks()
-                .values()
-                .filter(task -> state.spec(task.spec()).name().equals(service))
-                .toList();
-        boolean expected = state.services()
-                .values()
-                .anyMatch(
-                        candidate -> candidate.name().equals(service) && !candidate.removing() && !candidate.stopped());
-        return expected
-                && tasks.stream()
-                        .noneMatch(task -> task.shouldRun()
-                                && task.phase() == Phase.RUNNING
-                                && task.node().equals(Optional.of(target)));
+    private String failure(String service, String cause) {
+        return "the data is on node " + VolumeReasons.name(publisher.state(), target) + ", but service " + service
+                + " is not running: " + cause + "; see `stackctl service ps " + service + "`";
     }
 }

@@ -1,10 +1,14 @@
 package io.stackctl.cli.client.state;
 
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.CrashThresholds;
+import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +57,11 @@ public record ServiceState(
 
     public ServiceState(Service service, ServiceSpec spec, List<Task> tasks, Optional<String> stackName) {
         this(service, spec, tasks, stackName, Optional.empty());
+    }
+
+    /** The verdict with the thresholds of a waiting command. */
+    public ServiceVerdict verdict(List<Node> nodes, Instant now) {
+        return ServiceVerdict.of(service, spec, tasks, nodes, now, CrashThresholds.COMMAND);
     }
 
     public String name() {

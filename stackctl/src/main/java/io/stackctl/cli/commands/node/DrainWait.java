@@ -7,6 +7,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.Limits;
 import io.stackctl.cli.output.Durations;
+import io.stackctl.cli.wait.MovedTasks;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Waits until a node has no more tasks, and its volumes have switched to their standbys. A node that is down is not waited for. */
+/** Waits until a node has no more tasks, its volumes have switched to their standbys, and the moved tasks are up. A node that is down is not waited for. */
 final class DrainWait {
     private final CommandContext context;
     private final ClusterClient client;
@@ -33,14 +34,15 @@ final class DrainWait {
         this.timeout = timeout;
     }
 
-    /** {@code name} is the node as the user specified it. */
-    ExitCode run(NodeId node, String name) throws ClusterException, InterruptedException {
+    /** {@code name} is the node as the user specified it, and {@code before} has its tasks from before the drain. */
+    ExitCode run(NodeId node, String name, Responses.Tasks before) throws ClusterException, InterruptedException {
+        var moved = new MovedTasks(context, before, task -> task.node().equals(Optional.of(node)));
         var volumes = new DrainedVolumes(context, client, node);
         // A small volume can switch between two polls.
         var _ = volumes.switching();
         var message = "";
         while (true) {
-            var response = client.tasksOn(List.of(node.value()));
+            var response = client.tasks(Optional.empty(), List.of());
             var remaining = remainingTasks(response, node);
             if (isDown(response, node)) {
                 if (volumes.reportStranded(name)) {
@@ -53,20 +55,30 @@ final class DrainWait {
                 }
                 return ExitCode.SUCCESS;
             }
-            // A switch copies its last changes after the tasks have stopped, so the node is still needed then.
-            boolean tasksDone = remaining.isEmpty() || !pinnedTasks(node).isEmpty();
-            var switching = tasksDone ? volumes.switching() : "";
-            // If this node is the leader, a reboot before the services run again would add an election to their outage.
-            var restarting = remaining.isEmpty() && switching.isEmpty() ? volumes.restarting() : "";
-            if (tasksDone && switching.isEmpty() && restarting.isEmpty()) {
-                if (remaining.isEmpty()) {
-                    return ExitCode.SUCCESS;
-                }
-                if (reportPinnedTasks(node, name)) {
-                    return ExitCode.CANNOT_BE_PLACED;
-                }
+            for (var service : response.services()) {
+                // A switch that began before this command may have stopped the tasks already.
+                moved.include(
+                        service,
+                        task -> task.node().map(node::equals).orElseGet(() -> volumes.hasSwitched(service.name())));
             }
-            var status = name + describe(remaining, switching, restarting);
+            if (moved.reportHeldBack(response)) {
+                context.printNotice(name + " is still running " + remaining);
+                return ExitCode.FAILED;
+            }
+            // A switch copies its last changes after the tasks have stopped, so the node is still needed then.
+            boolean tasksDone =
+                    remaining.isEmpty() || !pinnedTasks(response, node).isEmpty();
+            var switching = tasksDone ? volumes.switching() : "";
+            if (remaining.isEmpty() && switching.isEmpty()) {
+                // Read the tasks again, because a switch may have just ended.
+                Optional<ExitCode> result = moved.checkStarted(client.tasks(Optional.empty(), List.of()));
+                if (result.isPresent()) {
+                    return result.get();
+                }
+            } else if (tasksDone && switching.isEmpty() && reportPinnedTasks(node, name)) {
+                return ExitCode.CANNOT_BE_PLACED;
+            }
+            var status = name + describe(remaining, switching, moved.starting());
             if (!status.equals(message)) {
                 context.printNotice(status);
                 message = status;
@@ -82,9 +94,9 @@ final class DrainWait {
         }
     }
 
-    private static String describe(String remaining, String switching, String restarting) {
-        if (!restarting.isEmpty()) {
-            return " has handed over its volumes; waiting for the start of " + restarting;
+    private static String describe(String remaining, String switching, String starting) {
+        if (remaining.isEmpty() && switching.isEmpty()) {
+            return " has no more tasks; waiting for " + starting + " to start and stay up";
         }
         return switching.isEmpty()
                 ? " is still running " + remaining
@@ -93,7 +105,7 @@ final class DrainWait {
 
     /** Reads the tasks again, because a switch may have just ended. Returns whether any are pinned. */
     private boolean reportPinnedTasks(NodeId node, String name) throws ClusterException, InterruptedException {
-        var pinned = pinnedTasks(node);
+        var pinned = pinnedTasks(client.tasks(Optional.empty(), List.of()), node);
         if (pinned.isEmpty()) {
             return false;
         }
@@ -133,9 +145,9 @@ final class DrainWait {
      * Returns a line for each remaining task of the node if none of them can move, because their replacements are all
      * waiting for a volume. Returns an empty list while any task can still move.
      */
-    private List<String> pinnedTasks(NodeId node) throws ClusterException, InterruptedException {
+    private static List<String> pinnedTasks(Responses.Tasks response, NodeId node) {
         var lines = new ArrayList<String>();
-        for (var service : client.tasks(Optional.empty(), List.of()).services()) {
+        for (var service : response.services()) {
             for (var slotTasks : Place.all(service.tasks())) {
                 if (slotTasks.tasks().stream()
                         .anyMatch(task -> task.alive() && task.node().equals(Optional.of(node)))) {

@@ -8,12 +8,9 @@ import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.transfer.TransferProgress;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Phase;
-import io.stackctl.cluster.Task;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** The volumes that services use on a drained node. */
@@ -45,23 +42,9 @@ final class DrainedVolumes {
         return String.join(", ", names);
     }
 
-    /** Lists the services that {@link #switching} has seen and that do not run again yet; empty if there are none. */
-    String restarting() throws ClusterException, InterruptedException {
-        if (switchedServices.isEmpty()) {
-            return "";
-        }
-        var names = new ArrayList<String>();
-        for (var service : client.tasks(Optional.empty(), List.of()).services()) {
-            if (switchedServices.contains(service.name())
-                    && service.tasks().stream().anyMatch(DrainedVolumes::isStarting)) {
-                names.add(service.name());
-            }
-        }
-        return String.join(", ", names);
-    }
-
-    private static boolean isStarting(Task task) {
-        return task.alive() && task.occupiesSlot() && task.phase() != Phase.RUNNING;
+    /** Whether {@link #switching} has seen a volume of the service. */
+    boolean hasSwitched(String service) {
+        return switchedServices.contains(service);
     }
 
     /** For a node that is down. Returns whether it still has volumes that should have switched to their standbys. */

@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.node;
 
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.SwarmClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
@@ -12,6 +13,7 @@ import io.stackctl.cluster.Node;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -90,24 +92,26 @@ public final class UpdateNodeCommand implements Callable<Integer> {
             labels.put(equals < 0 ? label : label.substring(0, equals), equals < 0 ? "" : label.substring(equals + 1));
         }
         try (var client = context.connect()) {
-            List<String> warnings =
-                    availability.equals(Optional.of(Node.Availability.DRAIN)) ? drainWarnings(client) : List.of();
+            Responses.Tasks before = tasksToDrain(client);
             client.swarm().update(node, new SwarmClient.NodeUpdate(availability, role, labels, removeLabels, force));
             context.printLine(node);
-            warnings.forEach(warning -> context.printNotice("WARNING: " + warning));
-            return (wait ? awaitDrained(client) : ExitCode.SUCCESS).number();
+            DrainWarnings.of(before).forEach(warning -> context.printNotice("WARNING: " + warning));
+            return (wait ? awaitDrained(client, before) : ExitCode.SUCCESS).number();
         }
     }
 
-    private List<String> drainWarnings(ClusterClient client) throws ClusterException, InterruptedException {
-        var found = NodeNames.find(client.nodes(), node).only();
+    private Responses.Tasks tasksToDrain(ClusterClient client) throws ClusterException, InterruptedException {
+        Optional<Node> found = availability.equals(Optional.of(Node.Availability.DRAIN))
+                ? NodeNames.find(client.nodes(), node).only()
+                : Optional.empty();
         if (found.isEmpty() || found.get().status().state() == Node.State.DOWN) {
-            return List.of();
+            return new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
         }
-        return DrainWarnings.of(client.tasksOn(List.of(found.get().id().value())));
+        return client.tasksOn(List.of(found.get().id().value()));
     }
 
-    private ExitCode awaitDrained(ClusterClient client) throws ClusterException, InterruptedException {
+    private ExitCode awaitDrained(ClusterClient client, Responses.Tasks before)
+            throws ClusterException, InterruptedException {
         var limit = Optional.of(timeout.orElse(Limits.WAIT_TIMEOUT)).filter(Duration::isPositive);
         var found = NodeNames.find(client.nodes(), node).only();
         // A node that has been removed in the meantime has no cluster tasks to wait for.
@@ -116,7 +120,7 @@ public final class UpdateNodeCommand implements Callable<Integer> {
         }
         var id = found.get().id();
         boolean moveFailed = moveVolumes && !new DrainedVolumes(context, client, id).moveOthers();
-        var result = new DrainWait(context, client, limit).run(id, node);
+        var result = new DrainWait(context, client, limit).run(id, node, before);
         return moveFailed && result == ExitCode.SUCCESS ? ExitCode.ERROR : result;
     }
 }

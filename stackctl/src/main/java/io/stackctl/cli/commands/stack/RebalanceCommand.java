@@ -6,14 +6,17 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cluster.Phase;
+import io.stackctl.cli.wait.Countdown;
+import io.stackctl.cli.wait.MovedTasks;
 import io.stackctl.cluster.Task;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -76,32 +79,41 @@ public final class RebalanceCommand implements Callable<Integer> {
     }
 
     private ExitCode await(ClusterClient client, List<Move> moves) throws ClusterException, InterruptedException {
-        var pending = new ArrayList<>(moves);
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (true) {
-            var services = client.tasks(Optional.empty(), List.of()).services();
-            pending.removeIf(move -> hasMoved(services, move));
-            if (pending.isEmpty()) {
-                return ExitCode.SUCCESS;
+        Set<String> ids = moves.stream().map(Move::task).collect(Collectors.toSet());
+        Set<String> slots = moves.stream().map(Move::name).collect(Collectors.toSet());
+        Predicate<Task> mustLeave = task -> ids.contains(task.id().value());
+        var countdown = new Countdown(Optional.of(timeout));
+        var current = client.tasks(Optional.empty(), List.of());
+        var moved = new MovedTasks(context, current, mustLeave);
+        for (var service : current.services()) {
+            // A task may have been replaced already.
+            moved.include(service, task -> slots.contains(slotName(service, task)));
+        }
+        while (!moved.reportHeldBack(current)) {
+            List<String> pending = current.services().stream()
+                    .flatMap(service -> service.tasks().stream()
+                            .filter(mustLeave.and(Task::occupiesSlot))
+                            .map(task -> slotName(service, task)))
+                    .toList();
+            Optional<ExitCode> result = pending.isEmpty() ? moved.checkStarted(current) : Optional.empty();
+            if (result.isPresent()) {
+                return result.get();
             }
-            if (System.nanoTime() - deadline > 0) {
-                context.printNotice(
-                        "timeout: " + pending.size() + " of " + moves.size() + " tasks have not moved yet, including "
-                                + pending.getFirst().name() + "; the rebalance continues in the cluster");
+            if (countdown.hasExpired()) {
+                String status = pending.isEmpty()
+                        ? "the moved tasks of " + moved.starting() + " have not started and stayed up yet"
+                        : pending.size() + " of " + moves.size() + " tasks have not moved yet, including "
+                                + pending.getFirst();
+                context.printNotice("timeout: " + status + "; the rebalance continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
             TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
+            current = client.tasks(Optional.empty(), List.of());
         }
+        return ExitCode.FAILED;
     }
 
-    /** True once a different task is running in the slot, or the slot is no longer needed. */
-    private static boolean hasMoved(List<ServiceState> services, Move move) {
-        var slotTasks = services.stream()
-                .flatMap(service -> service.tasks().stream()
-                        .filter(task -> (service.name() + "." + task.slot().suffix()).equals(move.name())))
-                .filter(Task::occupiesSlot)
-                .toList();
-        return slotTasks.stream().noneMatch(task -> task.id().value().equals(move.task()))
-                && slotTasks.stream().allMatch(task -> task.phase() == Phase.RUNNING);
+    private static String slotName(ServiceState service, Task task) {
+        return service.name() + "." + task.slot().suffix();
     }
 }

@@ -11,10 +11,10 @@ import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.framework.Limits;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.ServiceHealth;
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cli.wait.Countdown;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
+import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.volume.VolumeMount;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,7 +128,7 @@ final class RestoreWait {
         var failed = new ArrayList<String>();
         boolean waiting = false;
         for (var service : response.services()) {
-            var verdict = Verdict.ofTasks(service, response.nodes(), now);
+            var verdict = service.verdict(response.nodes(), now);
             if (service.service().stopped() || service.spec().mode().job()) {
                 // No task of such a service shows that its data is missing.
                 if (VolumeMount.of(service.spec()).stream().anyMatch(mount -> missingVolumes.contains(mount.name()))) {
@@ -139,12 +139,13 @@ final class RestoreWait {
             // A global service can look converged, because it has no task for a node that is gone.
             boolean lacksData =
                     VolumeMount.of(service.spec()).stream().anyMatch(mount -> lostVolumes.contains(mount.name()));
-            if (!lacksData && verdict instanceof Verdict.Converged && hasFreshStatus(service, response.nodes())) {
+            boolean settled = verdict.isUpOrIdle() || service.service().removing();
+            if (!lacksData && settled && hasFreshStatus(service, response.nodes())) {
                 continue;
             }
             var reason = ServiceHealth.of(service, response.nodes(), now).reason();
             lines.add("service " + service.name() + " is not running yet" + (reason.isEmpty() ? "" : ": " + reason));
-            if (verdict instanceof Verdict.Failed || lacksData) {
+            if ((verdict instanceof ServiceVerdict.Blocked(var task) && !task.alive()) || lacksData) {
                 failed.add(service.name());
             } else {
                 waiting = true;

@@ -1,0 +1,99 @@
+package io.stackctl.rollout;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskId;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.ServiceSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Follows the verdicts of slots that a command has started outside a rollout, until they have stayed up for the monitor
+ * period or have failed. Not thread-safe.
+ */
+public final class StartWatch {
+    /** A task may crash twice only because a service that it needs is starting too. */
+    public static final int MAX_RESTARTS = 3;
+
+    /** The scheduler or the node may not have noticed the command's change yet. */
+    private static final Duration BLOCKED_GRACE = Duration.ofSeconds(10);
+
+    /** What the command does next. */
+    public sealed interface Result {}
+
+    public record Waiting() implements Result {}
+
+    public record Done() implements Result {}
+
+    /** {@code task} has crashed, or cannot start. */
+    public record Failed(Task task) implements Result {}
+
+    private record Observation(TaskId task, boolean up, boolean blocked) {}
+
+    private static final class History {
+        private Optional<Observation> last = Optional.empty();
+        private Instant changedAt = Instant.MIN;
+        private boolean passedMonitor;
+    }
+
+    private final CrashThresholds thresholds;
+    private final Duration maxMonitor;
+    private final Map<ServiceId, Map<Slot, History>> histories = new TreeMap<>();
+
+    /** Crashes until {@code start} do not count. {@code maxMonitor} caps {@code update_config.monitor}. */
+    public StartWatch(Instant start, Duration maxMonitor) {
+        this.thresholds = CrashThresholds.after(start);
+        this.maxMonitor = maxMonitor;
+    }
+
+    /** Periods are measured between calls, so an offset of {@code now} from the leader's clock does not shorten them. */
+    public Result observe(ServiceSpec spec, List<Place> places, Instant now) {
+        Result result = new Done();
+        for (Place place : places) {
+            Result ofSlot = observeSlot(spec, place, now);
+            if (ofSlot instanceof Failed) {
+                return ofSlot;
+            }
+            if (ofSlot instanceof Waiting) {
+                result = ofSlot;
+            }
+        }
+        return result;
+    }
+
+    private Result observeSlot(ServiceSpec spec, Place place, Instant now) {
+        Task task = ServiceVerdict.currentTask(place);
+        ServiceVerdict verdict = ServiceVerdict.ofSlot(spec, place, now, thresholds);
+        History history = histories
+                .computeIfAbsent(task.service(), _ -> new TreeMap<>())
+                .computeIfAbsent(place.slot(), _ -> new History());
+        var seen = Optional.of(new Observation(
+                task.id(), verdict instanceof ServiceVerdict.Up, verdict instanceof ServiceVerdict.Blocked));
+        if (!history.last.equals(seen)) {
+            history.last = seen;
+            history.changedAt = now;
+            // Workers that exit in order to be restarted may never all be up at once.
+            history.passedMonitor &= SlotHealth.previousExit(place, task)
+                    .filter(exit -> exit.phase() == Phase.COMPLETE)
+                    .isPresent();
+        }
+        Duration unchanged = Duration.between(history.changedAt, now);
+        Duration monitor = Collections.min(List.of(spec.update().monitor(), maxMonitor));
+        history.passedMonitor |= verdict instanceof ServiceVerdict.Up && unchanged.compareTo(monitor) >= 0;
+        return switch (verdict) {
+            case ServiceVerdict.Idle _ -> new Done();
+            case ServiceVerdict.Up _, ServiceVerdict.Starting _ -> history.passedMonitor ? new Done() : new Waiting();
+            case ServiceVerdict.Blocked _ -> unchanged.compareTo(BLOCKED_GRACE) >= 0 ? new Failed(task) : new Waiting();
+            case ServiceVerdict.CrashLooping(int restarts, var lastExit) ->
+                restarts >= MAX_RESTARTS ? new Failed(lastExit.orElse(task)) : new Waiting();
+        };
+    }
+}

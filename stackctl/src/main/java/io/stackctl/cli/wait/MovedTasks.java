@@ -1,0 +1,177 @@
+package io.stackctl.cli.wait;
+
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.problem.TaskFailureCause;
+import io.stackctl.rollout.CrashThresholds;
+import io.stackctl.rollout.MoveBudget;
+import io.stackctl.rollout.ServiceVerdict;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.rollout.StartWatch;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeMount;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Follows the slots that a drain or a rebalance moves: whether the moves are held back, and whether the new tasks stay up. */
+public final class MovedTasks {
+    /** Caps {@code update_config.monitor}, so that a long period does not use up the command's timeout. */
+    private static final Duration MAX_MONITOR = Duration.ofMinutes(5);
+
+    private final CommandContext context;
+    private final Predicate<Task> mustLeave;
+    private final StartWatch watch;
+    private final Instant start;
+    private final Countdown timer = new Countdown(Optional.empty());
+    private final Map<ServiceId, Set<Slot>> slots = new TreeMap<>();
+    private final Set<ServiceId> announced = new TreeSet<>();
+    private final Set<String> starting = new TreeSet<>();
+
+    /** {@code before} lists the tasks from before the moves began, and {@code mustLeave} selects those that move. */
+    public MovedTasks(CommandContext context, Responses.Tasks before, Predicate<Task> mustLeave) {
+        this.context = context;
+        this.mustLeave = mustLeave;
+        this.start = context.clock().instant();
+        Instant lastReport = before.services().stream()
+                .flatMap(service -> service.tasks().stream())
+                .map(task -> task.status().at())
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        this.watch = new StartWatch(lastReport, MAX_MONITOR);
+        before.services().forEach(service -> include(service, mustLeave));
+    }
+
+    /** Also follows the slots of the selected live tasks. Jobs are not waited for, and global tasks do not move. */
+    public void include(ServiceState service, Predicate<Task> selected) {
+        if (!SlotHealth.isLongRunning(service.spec()) || VolumeMount.isOneOff(service.spec())) {
+            return;
+        }
+        for (Task task : service.tasks()) {
+            if (task.alive() && task.slot() instanceof Slot.Replica && selected.test(task)) {
+                slots.computeIfAbsent(task.service(), _ -> new TreeSet<>()).add(task.slot());
+            }
+        }
+    }
+
+    /** Explains which moves are held back. Returns whether some will stay so until an operator acts. */
+    public boolean reportHeldBack(Responses.Tasks current) {
+        boolean lasting = false;
+        for (ServiceState service : current.services()) {
+            List<Place> places = keptSlots(service, current);
+            Task cause = holdingBack(service, places, current.nodes()).orElse(null);
+            if (cause == null) {
+                continue;
+            }
+            String name = service.name();
+            String reason =
+                    "the moves of service " + name + " are held back because " + TaskFailureCause.whyNotUp(cause);
+            if (places.stream().anyMatch(place -> isLasting(service.spec(), place, cause))) {
+                context.printNotice(reason
+                        + "\nThey continue once that task is up; find the cause with `stackctl service ps --no-trunc "
+                        + name + "`.\nTo give up the service's availability and move its tasks anyway, run"
+                        + " `stackctl service update --detach --update-failure-action continue " + name + "`");
+                lasting = true;
+            } else if (announced.add(service.service().id())) {
+                context.printNotice(reason + "; waiting for it to recover");
+            }
+        }
+        return lasting;
+    }
+
+    /** For when the old tasks have left. Returns the result, after reporting a failure; empty while services are starting. */
+    public Optional<ExitCode> checkStarted(Responses.Tasks current) {
+        starting.clear();
+        boolean failed = false;
+        for (ServiceState service : current.services()) {
+            Set<Slot> moved = slots.getOrDefault(service.service().id(), Set.of());
+            List<Place> places = keptSlots(service, current).stream()
+                    .filter(place -> moved.contains(place.slot()) && isReplaced(place))
+                    .toList();
+            switch (watch.observe(service.spec(), places, now())) {
+                case StartWatch.Done _ -> {}
+                case StartWatch.Waiting _ -> starting.add(service.name());
+                case StartWatch.Failed(var task) -> {
+                    context.printNotice("service " + service.name() + " is not up after its move: "
+                            + TaskFailureCause.whyNotUp(task) + "; see `stackctl service ps --no-trunc "
+                            + service.name() + "`");
+                    failed = true;
+                }
+            }
+        }
+        if (failed) {
+            return Optional.of(ExitCode.FAILED);
+        }
+        return starting.isEmpty() ? Optional.of(ExitCode.SUCCESS) : Optional.empty();
+    }
+
+    /** Names the services that the last {@link #checkStarted} has to wait for. */
+    public String starting() {
+        return String.join(", ", starting);
+    }
+
+    /** A task whose restart policy allows no replacement only stops. */
+    private boolean isReplaced(Place place) {
+        return place.finalAttempt().filter(mustLeave).isEmpty();
+    }
+
+    private Optional<Task> holdingBack(ServiceState service, List<Place> places, List<Node> nodes) {
+        if (!slots.containsKey(service.service().id()) || places.stream().noneMatch(this::awaitsMove)) {
+            return Optional.empty();
+        }
+        Predicate<NodeId> lost = id -> nodes.stream()
+                .noneMatch(node -> node.id().equals(id) && node.status().state() != Node.State.DOWN);
+        return MoveBudget.holdingBack(service.spec(), places, lost, now());
+    }
+
+    /** A task that stays with its data has another remedy. */
+    private boolean awaitsMove(Place place) {
+        return place.newest().volumeWait().isEmpty()
+                && place.occupants().stream()
+                        .anyMatch(task -> mustLeave.test(task) && task.serving() instanceof Serving.In);
+    }
+
+    private boolean isLasting(ServiceSpec spec, Place place, Task cause) {
+        if (!place.slot().equals(cause.slot())) {
+            return false;
+        }
+        return switch (ServiceVerdict.ofSlot(spec, place, now(), CrashThresholds.COMMAND)) {
+            case ServiceVerdict.CrashLooping loop -> loop.restarts() >= StartWatch.MAX_RESTARTS;
+            case ServiceVerdict.Blocked(var task) -> !task.occupiesSlot();
+            // A first attempt holds moves back only once it is overdue.
+            case ServiceVerdict.Starting _ -> cause.alive() && SlotHealth.restarts(cause) == 0;
+            // The old task still serves, and its replacement has used up its restarts.
+            case ServiceVerdict.Up _ -> cause.equals(place.newest()) && !cause.occupiesSlot();
+            case ServiceVerdict.Idle _ -> false;
+        };
+    }
+
+    private static List<Place> keptSlots(ServiceState service, Responses.Tasks current) {
+        if (service.service().removing()) {
+            return List.of();
+        }
+        return Slots.of(service.service(), service.spec(), Place.all(service.tasks()), current.nodes())
+                .kept();
+    }
+
+    private Instant now() {
+        return start.plus(timer.elapsed());
+    }
+}
