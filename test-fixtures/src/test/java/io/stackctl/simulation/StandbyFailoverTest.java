@@ -474,6 +474,21 @@ class StandbyFailoverTest {
     }
 
     @Test
+    void replicasWithTheirOwnVolumesSwitchOverInTurn() {
+        steps.deploy("db good:1 replicas=6 volume=data-{{.Task.Slot}}:/data standby=interval=10s");
+        pass(30);
+        NodeId drained = running().getFirst();
+        assertThat(running()).filteredOn(drained::equals).hasSize(2);
+
+        steps.accepted(new OperatorCommand.Drain(number(drained), true));
+        for (int step = 0; step < 300; step++) {
+            steps.world.settle(Duration.ofMillis(200));
+            assertThat(running()).hasSizeGreaterThanOrEqualTo(5);
+        }
+        assertThat(running()).hasSize(6).doesNotContain(drained);
+    }
+
+    @Test
     void aWaitingTaskSaysWhenItsStandbyTakesOver() {
         steps.deploy(AUTO + ";wait=50s");
         loseSource(90);
