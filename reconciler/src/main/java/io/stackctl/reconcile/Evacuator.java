@@ -108,7 +108,7 @@ final class Evacuator implements Stage {
                 stopIfEvicted(draft, service, allowed, old);
             } else if (old.alive()
                     && mustMove(draft, service, allowed, old)
-                    && !isLeftToRollout(draft, service, old)
+                    && !isLeftToRollout(draft, gate, old)
                     && gate.admits(place)) {
                 gate.begin(place);
                 var notBefore = old.notBefore().isAfter(draft.now()) ? old.notBefore() : draft.now();
@@ -196,10 +196,8 @@ final class Evacuator implements Stage {
     }
 
     /** Updating the slot also moves it. */
-    private static boolean isLeftToRollout(TickDraft draft, Service service, Task task) {
-        return service.progress() instanceof Progress.Rolling
-                && !draft.isLost(task.node())
-                && OutdatedTasks.isOutdated(draft, service, task);
+    private static boolean isLeftToRollout(TickDraft draft, ReplacementGate gate, Task task) {
+        return gate.isReplacedByRollout(task) && !draft.isLost(task.node());
     }
 
     private static boolean mustMove(TickDraft draft, Service service, Predicate<Node> allowed, Task task) {

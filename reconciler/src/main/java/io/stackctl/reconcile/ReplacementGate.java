@@ -1,8 +1,10 @@
 package io.stackctl.reconcile;
 
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.rollout.MoveBudget;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotAvailability.State;
@@ -12,14 +14,20 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.Rollout;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a serving task may be replaced now, whatever the cause: an update, a rollback, a drain, a label or a
  * rebalance. An instance is valid for one service in one stage.
  */
 final class ReplacementGate {
+    /** Each holds an address and is scheduled again in every tick, so a spec that fits nowhere is not tried in all slots. */
+    private static final int MAX_UNPLACED_UPDATES = 16;
+
     private final TickDraft draft;
     private final Service service;
+
+    private int begun;
 
     // Both are computed on demand, because most ticks replace nothing.
     private Optional<Permits> permits = Optional.empty();
@@ -41,15 +49,17 @@ final class ReplacementGate {
 
     /** A slot that serves nothing, as on a lost node, is never held back. */
     boolean admits(Place place) {
-        return !Replacement.hasServingTask(draft, place)
-                || (permits().slots() > 0 && permits().servingSlots() > 0);
+        if (!Replacement.hasServingTask(draft, place)) {
+            return true;
+        }
+        boolean failuresAllow = begun < permits().servingSlots()
+                && (isReplacedByRollout(place.occupants().getFirst()) || begun < moves().servingSlots());
+        return failuresAllow && begun < permits().slots() && !awaitsResume(place);
     }
 
     /** Counts a replacement that was admitted. */
     void begin(Place place) {
-        if (Replacement.hasServingTask(draft, place)) {
-            permits = Optional.of(new Permits(permits().slots() - 1, permits().servingSlots() - 1));
-        }
+        begun += Replacement.hasServingTask(draft, place) ? 1 : 0;
     }
 
     /** How many of the outdated slots may be updated now, if those that serve nothing come first. */
@@ -57,14 +67,48 @@ final class ReplacementGate {
         long unavailable = outdated.stream()
                 .filter(place -> !Replacement.hasServingTask(draft, place))
                 .count();
-        return (int) Math.min(permits().slots(), unavailable + permits().servingSlots());
+        boolean fitsNowhere = policy().onFailure() != Rollout.OnFailure.CONTINUE
+                && unplaced()
+                                .filter(place -> isUpdating(place) && !Replacement.isOnDrainedNode(draft, place))
+                                .count()
+                        >= MAX_UNPLACED_UPDATES;
+        return (int) Math.min(
+                permits().slots(), unavailable + (fitsNowhere ? 0 : permits().servingSlots()));
     }
 
-    /** Whether a replacement that was admitted may still take over. A rollout withdraws those that may not. */
+    /** Whether a replacement that was admitted may still take over. A rollout withdraws its own if they may not. */
     boolean allowsHandover(Task old, Task next) {
-        return !Replacement.isServing(draft, old)
-                || service.progress() instanceof Progress.Rolling
-                || moves().allowsHandover(next);
+        if (!Replacement.isServing(draft, old)) {
+            return true;
+        }
+        // This replacement needs the old task's address, but would probably find no node either.
+        if (next.node().isEmpty() && unplaced().findAny().isPresent()) {
+            return false;
+        }
+        return isReplacedByRollout(old) || moves().allowsHandover(next);
+    }
+
+    /** Any other task is only moving, even during a rollout. */
+    boolean isReplacedByRollout(Task task) {
+        return service.progress() instanceof Progress.Rolling && OutdatedTasks.isOutdated(draft, service, task);
+    }
+
+    /** A paused rollout updates no further slot, unless it was complete but for those, or a drain needs that. */
+    private boolean awaitsResume(Place place) {
+        return service.progress() instanceof Progress.Paused paused
+                && !(paused.cause() instanceof RolloutCause.TasksNotStarted)
+                && isUpdating(place)
+                && !Replacement.isOnDrainedNode(draft, place);
+    }
+
+    private boolean isUpdating(Place place) {
+        return !Replacement.pendingReplacements(draft, service, place).isEmpty();
+    }
+
+    private Stream<Place> unplaced() {
+        return draft.slotIndex(service).places().stream()
+                .filter(place -> SlotAvailability.lacksNode(place.newest())
+                        && place.occupants().size() > 1);
     }
 
     /** The order of the service's current spec, which may be newer than that of its tasks. */
@@ -93,14 +137,22 @@ final class ReplacementGate {
         }
         MoveBudget others = budgetOf(slots.kept());
         int failing = others.count(State.FAILING);
-        boolean stopsFirst = order() == Rollout.Order.STOP_FIRST && leaving.size() <= MoveBudget.freeSlots(policy(), 0);
-        if (failing > 0 ? others.ignoresFailures() : stopsFirst) {
+        if (failing > 0 ? others.ignoresFailures() : mayStopFirst(slots, leaving)) {
             return List.of();
         }
         boolean unproven = !slots.missing().isEmpty() || others.slots().stream().anyMatch(ReplacementGate::isUnproven);
         boolean updating =
                 service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused;
         return unproven && (updating || others.count(State.PROVEN) == 0) ? leaving : List.of();
+    }
+
+    /** As within a slot, the new tasks are prepared before the old ones stop. */
+    private boolean mayStopFirst(Slots slots, List<Place> leaving) {
+        return order() == Rollout.Order.STOP_FIRST
+                && Math.max(leaving.size(), slots.kept().size()) <= MoveBudget.freeSlots(policy(), 0)
+                && slots.missing().isEmpty()
+                && slots.kept().stream()
+                        .allMatch(place -> place.newest().phase().compareTo(Phase.READY) >= 0);
     }
 
     private static boolean isUnproven(SlotAvailability slot) {

@@ -12,6 +12,7 @@ import io.stackctl.spec.Mode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** Gives each service the required slots: fills missing slots and empties surplus slots. */
 final class Replicator implements Stage {
@@ -34,7 +35,10 @@ final class Replicator implements Stage {
             var held = service.stopped()
                     ? StopOrder.deferredSlots(draft, service, slots.surplus())
                     : new ReplacementGate(draft, service).retainedSlots(slots);
-            slots.surplus().stream().filter(place -> !held.contains(place)).forEach(place -> clearSlot(draft, place));
+            var heldSlots = new TreeSet<Slot>(held.stream().map(Place::slot).toList());
+            slots.surplus().stream()
+                    .filter(place -> !heldSlots.contains(place.slot()))
+                    .forEach(place -> clearSlot(draft, place));
             if (spec.schedule().isPresent()) {
                 ScheduledRuns.startIfDue(draft, service, spec.schedule().get());
             } else {

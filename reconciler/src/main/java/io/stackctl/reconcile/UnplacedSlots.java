@@ -55,6 +55,11 @@ final class UnplacedSlots {
         if (!slot.lacksNode() || !slot.isUpdated() || SlotHealth.restarts(task) > 0) {
             return slot;
         }
+        if (Replacement.hasServingTask(draft, place)
+                && !OutdatedTasks.isOutdated(draft, service, place.occupants().getFirst())) {
+            // The slot has the spec, and only waits to move.
+            return new SlotRolloutState(place, Stage.LEFT_OUT, Optional.empty());
+        }
         boolean unrelatedToSpec = slot.evidence() == Evidence.UNRELATED || Replacement.isOnDrainedNode(draft, place);
         if (unrelatedToSpec && lastProgress.isPresent() && needsOperator(task) && hasWaited(task, GRACE_PERIOD)) {
             return new SlotRolloutState(place, Stage.FAILED_FOR_GOOD, Optional.empty(), Evidence.UNRELATED);

@@ -2,14 +2,19 @@ package io.stackctl.rollout;
 
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskKey;
 import io.stackctl.rollout.SlotAvailability.State;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -17,7 +22,28 @@ import java.util.stream.Stream;
  * How many serving tasks of a service may be replaced where no rollout could undo it. It needs only the tasks, so a client
  * that waits for a drain reaches the same result as the leader.
  */
-public record MoveBudget(ServiceSpec spec, List<SlotAvailability> slots, Instant now) {
+public final class MoveBudget {
+    private final ServiceSpec spec;
+    private final List<SlotAvailability> slots;
+    private final Instant now;
+    private final Map<State, Integer> counts = new EnumMap<>(State.class);
+    private final Set<TaskKey> proven = new TreeSet<>();
+    private final List<SlotAvailability> failing;
+
+    private MoveBudget(ServiceSpec spec, List<SlotAvailability> slots, Instant now) {
+        this.spec = spec;
+        this.slots = slots;
+        this.now = now;
+        this.failing =
+                slots.stream().filter(slot -> slot.state() == State.FAILING).toList();
+        for (SlotAvailability slot : slots) {
+            counts.merge(slot.state(), 1, Integer::sum);
+            if (slot.state() == State.PROVEN) {
+                proven.add(slot.task().key());
+            }
+        }
+    }
+
     public static MoveBudget of(ServiceSpec spec, List<Place> places, Predicate<NodeId> lost, Instant now) {
         List<SlotAvailability> slots = places.stream()
                 .filter(Place::inUse)
@@ -30,7 +56,7 @@ public record MoveBudget(ServiceSpec spec, List<SlotAvailability> slots, Instant
     public static Optional<Task> holdingBack(
             ServiceSpec spec, List<Place> places, Predicate<NodeId> lost, Instant now) {
         MoveBudget budget = of(spec, places, lost, now);
-        return budget.failing()
+        return budget.failing.stream()
                 .findFirst()
                 .filter(_ -> budget.servingSlots() == 0)
                 .map(SlotAvailability::failure);
@@ -53,11 +79,11 @@ public record MoveBudget(ServiceSpec spec, List<SlotAvailability> slots, Instant
         if (ignoresFailures()) {
             return Integer.MAX_VALUE;
         }
-        if (exceedsFailureRatio(failing())) {
+        if (exceedsFailureRatio(failing.stream())) {
             return 0;
         }
-        boolean inDoubt = count(slot -> slot.state() == State.FAILING || slot.state() == State.MONITORED) > 0;
-        return inDoubt ? Math.max(0, count(State.PROVEN) - 1) : Integer.MAX_VALUE;
+        // The only task of a service has no other to wait for.
+        return slots.size() - count(State.ABSENT) > 1 ? Math.max(0, proven.size() - 1) : proven.size();
     }
 
     /** Whether the serving task of a slot may stop now that {@code next} is ready to take over. */
@@ -67,11 +93,11 @@ public record MoveBudget(ServiceSpec spec, List<SlotAvailability> slots, Instant
         }
         if (next.after().isPresent()) {
             // Replacements that failed before they took over do not count, or two of them would wait for each other.
-            return !exceedsFailureRatio(failing().filter(slot -> !slot.keepsOldTask()));
+            return !exceedsFailureRatio(failing.stream().filter(slot -> !slot.keepsOldTask()));
         }
-        boolean proven =
-                count(slot -> slot.state() == State.PROVEN && slot.task().id().equals(next.id())) > 0;
-        return proven || next.awaitsNextRun(now) || (count(State.FAILING) == 0 && count(State.PROVEN) > 0);
+        return proven.contains(next.key())
+                || next.awaitsNextRun(now)
+                || (count(State.FAILING) == 0 && count(State.PROVEN) > 0);
     }
 
     public boolean ignoresFailures() {
@@ -87,16 +113,16 @@ public record MoveBudget(ServiceSpec spec, List<SlotAvailability> slots, Instant
                 .min(Comparator.naturalOrder());
     }
 
+    public List<SlotAvailability> slots() {
+        return slots;
+    }
+
     public int count(State state) {
-        return count(slot -> slot.state() == state);
+        return counts.getOrDefault(state, 0);
     }
 
     private int count(Predicate<SlotAvailability> condition) {
         return (int) slots.stream().filter(condition).count();
-    }
-
-    private Stream<SlotAvailability> failing() {
-        return slots.stream().filter(slot -> slot.state() == State.FAILING);
     }
 
     /** As in a rollout, a slot that has been broken since an earlier spec does not count. */

@@ -34,6 +34,15 @@ public final class ScaleDown {
         return ranked.stream().map(Ranked::place).toList();
     }
 
+    /** For a rollback, in which balancing the nodes could keep an added task that is about to fail. */
+    static List<Place> longestRunningFirst(List<Place> places) {
+        return places.stream()
+                .sorted(Comparator.<Place, Boolean>comparing(place -> !hasRunningTask(place))
+                        .thenComparing(place ->
+                                runningTask(place).orElse(place.newest()).creationOrder()))
+                .toList();
+    }
+
     private static boolean hasRunningTask(Place place) {
         return runningTask(place).isPresent();
     }

@@ -3,6 +3,7 @@ package io.stackctl.schedule;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /**
  * Classifies the slots of a service. The reconciler, the planner and everything that displays or waits for a service
@@ -43,7 +45,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
             return scheduledRuns(places, spec.schedule().get().keep());
         }
         return switch (spec.mode()) {
-            case Mode.Replicated(int replicas) -> replicated(spec, places, replicas);
+            case Mode.Replicated(int replicas) -> replicated(spec, places, replicas, ScaleDown::keepFirst);
             case Mode.ReplicatedJob(int _, int completions) -> replicatedJob(places, completions);
             case Mode.Global _, Mode.GlobalJob _ -> onEachNode(spec, places, nodes);
         };
@@ -51,6 +53,9 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
 
     /** Also handles a stopped service, which needs no slots. A stopped job keeps only its finished slots. */
     public static Slots of(Service service, ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
+        if (!service.stopped() && isRollingBack(service) && spec.mode() instanceof Mode.Replicated(int replicas)) {
+            return replicated(spec, places, replicas, ScaleDown::longestRunningFirst);
+        }
         if (!service.stopped()) {
             return of(spec, places, nodes);
         }
@@ -79,7 +84,12 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         return new Slots(kept.reversed(), surplus, List.of(), kept.size());
     }
 
-    private static Slots replicated(ServiceSpec spec, List<Place> places, int replicas) {
+    private static boolean isRollingBack(Service service) {
+        return service.progress() instanceof Progress.Rolling rolling && rolling.direction() == Progress.Direction.BACK;
+    }
+
+    private static Slots replicated(
+            ServiceSpec spec, List<Place> places, int replicas, UnaryOperator<List<Place>> keepFirst) {
         var used = new ArrayList<Place>();
         var surplus = new ArrayList<Place>();
         for (var place : places) {
@@ -90,7 +100,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         }
         // A service with local data keeps its lowest-numbered slots: a stack that is stopped and started again fills
         // those slots, and must find the data that was in use.
-        var order = hasData(spec) ? used : ScaleDown.keepFirst(used);
+        var order = hasData(spec) ? used : keepFirst.apply(used);
         surplus.addAll(order.subList(replicas, order.size()));
         var kept = new ArrayList<>(order.subList(0, replicas));
         kept.sort(Comparator.comparing(Place::slot));

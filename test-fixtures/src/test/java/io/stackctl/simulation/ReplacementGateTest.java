@@ -156,6 +156,56 @@ class ReplacementGateTest {
         assertThat(servingNodes()).containsExactly(THIRD);
     }
 
+    @Test
+    void aPausedUpdateDoesNotContinueWhenItsSlotsGetANode() {
+        deploy(web(Order.STOP_FIRST, OnFailure.PAUSE, 0));
+        run(30);
+        set(FIRST, Node.Availability.PAUSE);
+        deploy(web(Order.STOP_FIRST, OnFailure.PAUSE, 0).image("good:2"));
+        run(90);
+        assertThat(world.service("web").orElseThrow().progress()).isInstanceOf(Progress.Paused.class);
+        set(FIRST, Node.Availability.ACTIVE);
+
+        assertThat(run(60)).isEqualTo(3);
+        assertThat(servingImages()).containsOnly("good:1");
+    }
+
+    @Test
+    void theOnlyGlobalTaskStaysWhileItsSuccessorCannotBePrepared() {
+        label(SECOND, "b");
+        deploy(web(Order.STOP_FIRST, OnFailure.PAUSE, 0).mode(new Mode.Global()));
+        run(30);
+        deploy(web(Order.STOP_FIRST, OnFailure.PAUSE, 0)
+                .mode(new Mode.Global())
+                .image("missing:2")
+                .constraint(zone("b")));
+
+        assertThat(run(100)).isOne();
+    }
+
+    @Test
+    void aDrainKeepsOneTaskWhateverTheParallelism() {
+        deployBesideBrokenNode(Order.STOP_FIRST);
+        deploy(web(Order.STOP_FIRST, OnFailure.PAUSE, 0)
+                .update(SpecBuilder.rollout(0, Order.STOP_FIRST, OnFailure.PAUSE)));
+        set(FIRST, Node.Availability.DRAIN);
+
+        assertThat(run(100)).isOne();
+    }
+
+    @Test
+    void theRollbackOfAScaleUpKeepsTheEarlierReplicas() {
+        deploy(web(Order.STOP_FIRST, OnFailure.PAUSE, 0));
+        run(30);
+        label(SECOND, "a");
+        deploy(web(Order.STOP_FIRST, OnFailure.PAUSE, 0).replicas(6));
+        run(30);
+        cluster.requests().goBack(world.service("web").orElseThrow());
+        run(30);
+
+        assertThat(servingNodes()).containsExactly(FIRST, FIRST, FIRST);
+    }
+
     private void deployBesideBrokenNode(Order order) {
         deploy(web(order, OnFailure.PAUSE, 0));
         run(30);

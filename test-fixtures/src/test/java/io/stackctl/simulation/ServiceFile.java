@@ -279,7 +279,8 @@ final class ServiceFile {
     private ServiceSpec labeled(ServiceSpec spec, String stack) {
         var labels = new TreeMap<>(Map.of(Namespace.LABEL, stack));
         for (String mount : volumes) {
-            if (!standby.isEmpty() && volume(mount).replace("-{{.Task.Slot}}", "").equals("data")) {
+            if (!standby.isEmpty()
+                    && volume(mount).replace("-{{.Task.Slot}}", "").equals("data")) {
                 labels.put(StandbyPolicy.LABEL + target(mount), standby);
             }
         }

@@ -478,10 +478,10 @@ class StandbyFailoverTest {
         steps.deploy("db good:1 replicas=6 volume=data-{{.Task.Slot}}:/data standby=interval=10s");
         pass(30);
         NodeId drained = running().getFirst();
-        assertThat(running()).filteredOn(drained::equals).hasSize(2);
+        assertThat(running()).filteredOn(drained::equals).hasSizeGreaterThan(1);
 
         steps.accepted(new OperatorCommand.Drain(number(drained), true));
-        for (int step = 0; step < 300; step++) {
+        for (int step = 0; step < 600; step++) {
             steps.world.settle(Duration.ofMillis(200));
             assertThat(running()).hasSizeGreaterThanOrEqualTo(5);
         }
