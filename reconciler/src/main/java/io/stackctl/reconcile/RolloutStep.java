@@ -122,11 +122,17 @@ final class RolloutStep {
     private long failedForGood() {
         return slots.all().stream()
                 .filter(slot -> slot.stage() == SlotRolloutState.Stage.FAILED_FOR_GOOD
-                        && slot.evidence() != SlotRolloutState.Evidence.UNRELATED && !endedUnderPreviousSpec(slot.place())) .count(); }
+                        && slot.evidence() != SlotRolloutState.Evidence.UNRELATED
+                        && !endedUnderPreviousSpec(slot.place()))
+                .count();
+    }
 
-private boolean endedUnderPreviousSpec(Place place) {
-return place.endedBy(rolling.startedAt()) && service.previous().filter(previous -> place.newest().version().compareTo(previous) <= 0).isPresent();
-}
+    private boolean endedUnderPreviousSpec(Place place) {
+        return place.endedBy(rolling.startedAt())
+                && service.previous()
+                        .filter(previous -> place.newest().version().compareTo(previous) <= 0)
+                        .isPresent();
+    }
 
     private double maxFailures() {
         return AvailabilityBudget.maxFailures(service, rolling, policy);

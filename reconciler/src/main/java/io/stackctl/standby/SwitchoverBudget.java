@@ -5,8 +5,10 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.rollout.MoveBudget;
+import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Mode;
+import io.stackctl.volume.VolumeMount;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,8 +41,24 @@ final class SwitchoverBudget {
     private int remaining(GroupMember member) {
         return remaining.computeIfAbsent(member.key().service(), service -> {
             var budget = MoveBudget.of(member.spec(), Place.all(state.tasks().of(service)), this::isLost, now);
-            return Math.min(budget.freeSlots(_ -> true), budget.servingSlots());
+            long arriving = budget.slots().stream()
+                    .filter(slot -> hasJustSwitched(member, slot))
+                    .count();
+            return Math.min(budget.freeSlots(_ -> true), budget.servingSlots()) - (int) arriving;
         });
+    }
+
+    /** The slot's data is on a usable node, but its task is not placed yet. */
+    private boolean hasJustSwitched(GroupMember member, SlotAvailability slot) {
+        return slot.state() == SlotAvailability.State.ABSENT
+                && slot.task().volumeWait().isPresent()
+                && VolumeMount.of(member.spec(), slot.place().slot()).stream()
+                        .flatMap(mount -> state.volumes().get(mount.name()).stream())
+                        .flatMap(volume -> volume.nodes().stream())
+                        .allMatch(node -> state.nodes()
+                                .get(node)
+                                .filter(Node::takesNewTasks)
+                                .isPresent());
     }
 
     private boolean isLost(NodeId id) {
