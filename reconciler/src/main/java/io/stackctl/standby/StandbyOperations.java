@@ -92,6 +92,23 @@ public final class StandbyOperations {
                 edit(group.get().volumes(), standby -> failed(standby, previous, step, to, error, now)));
     }
 
+    /** Records a failed copy whose cause is temporary and is not the target's fault, so that the standby stays on its node. */
+    public static Outcome postponeCopy(ClusterState state, CopyJob job, String error, Instant now) {
+        Optional<StandbyGroup> group = groupOf(state, job);
+        if (group.isEmpty() || group.get().standby().attempt().isEmpty()) {
+            return UNCHANGED;
+        }
+        int count = group.get()
+                .standby()
+                .failureOf(Step.COPY)
+                .map(StandbyState.Failure::count)
+                .orElse(1);
+        var failure = new StandbyState.Failure(Step.COPY, job.to().value(), now, count, summary(error));
+        return new Outcome.Accepted(edit(
+                group.get().volumes(),
+                standby -> standby.withAttempt(Optional.empty()).withFailure(Optional.of(failure))));
+    }
+
     /** False if a copy has succeeded since the last failure, or if the attempt began too soon after it was due to be a retry. */
     private static boolean mayRepeatFailedCopy(StandbyGroup group) {
         StandbyState standby = group.standby();

@@ -68,7 +68,7 @@ public final class StandbyTargets {
         int failures = standby.failureOf(StandbyState.Step.COPY)
                 .map(StandbyState.Failure::count)
                 .orElse(0);
-        int skipped = failures / StandbyLimits.FAILURES_PER_TARGET;
+        int skipped = awaitsSwitchoverToFreshCopy(group, now) ? 0 : failures / StandbyLimits.FAILURES_PER_TARGET;
         Optional<NodeId> current = standby.copy().map(copy -> new NodeId(copy.node()));
         boolean stays = current.isPresent()
                 && skipped == 0
@@ -77,6 +77,15 @@ public final class StandbyTargets {
         return candidates.isEmpty()
                 ? current.filter(node -> canCopy(state, node))
                 : Optional.of(candidates.get(skipped % candidates.size()));
+    }
+
+    /** The failure count may then include switchovers, so only the copy's age shows that its node is failing. */
+    private boolean awaitsSwitchoverToFreshCopy(StandbyGroup group, Instant now) {
+        return StandbyWork.isDrained(state, group)
+                && group.completeCopy()
+                        .filter(copy ->
+                                !group.isStale(copy.dataAt(), now) && isEligible(group, new NodeId(copy.node())))
+                        .isPresent();
     }
 
     /** A node that reboots keeps its standby, because another one would need a full copy. */

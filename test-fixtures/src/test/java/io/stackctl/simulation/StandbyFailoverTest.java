@@ -10,6 +10,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.event.ClusterEvents;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.control.api.RequestReader;
@@ -21,6 +22,7 @@ import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.standby.StandbyOperations;
 import io.stackctl.standby.StandbyStatus;
 import io.stackctl.standby.StandbyText;
 import io.stackctl.standby.StandbyWork;
@@ -510,6 +512,50 @@ class StandbyFailoverTest {
         steps.accepted(new OperatorCommand.NodeDown(number(status().node().orElseThrow()), 50));
         pass(30);
         assertThat(remedies(ProblemKind.VOLUME_WAIT)).singleElement().asString().startsWith("bring the node back");
+    }
+
+    @Test
+    void postponedCopiesDoNotRelocateTheStandby() {
+        steps.deploy(MANUAL);
+        ClusterState after = state();
+        for (int minute = 1; minute < 10; minute++) {
+            var now = steps.world.now.plusSeconds(60L * minute);
+            var job = StandbyWork.dueCopies(after, now).getFirst();
+            assertThat(status().node()).contains(job.to());
+            after = applied(after, StandbyOperations.beginCopy(after, job, "copy", now));
+            after = applied(after, StandbyOperations.postponeCopy(after, job, "too old", now));
+        }
+    }
+
+    @Test
+    void oneFailedCopyAfterFailedSwitchoversDoesNotRelocateTheStandby() {
+        steps.deploy(MANUAL);
+        copies().switchoversFail = true;
+        steps.accepted(new OperatorCommand.Drain(number(home()), true));
+        pass(1);
+        var now = steps.world.now.plusSeconds(20);
+        ClusterState after = state();
+        var job = StandbyWork.dueCopies(after, now).getFirst();
+        var failure =
+                new StandbyState.Failure(StandbyState.Step.SWITCHOVER, job.to().value(), now, 3, "in use");
+        LocalVolume volume = after.volumes().get(DATA).orElseThrow();
+        after = after.with(List.of(new Change.PutVolume(
+                volume.withStandby(volume.standby().map(standby -> standby.withFailure(Optional.of(failure)))))));
+        after = applied(after, StandbyOperations.beginCopy(after, job, "copy", now));
+        after = applied(after, StandbyOperations.recordFailure(after, job.volumes(), job.to(), "failed", now));
+
+        assertThat(StandbyWork.dueCopies(after, now.plusSeconds(40))).containsExactly(job);
+        assertThat(StandbyWork.dueCopies(after, now.plusSeconds(7200))
+                        .getFirst()
+                        .to())
+                .as("the target once the copy is stale")
+                .isNotEqualTo(job.to());
+        copies().switchoversFail = false;
+        pass(60);
+    }
+
+    private static ClusterState applied(ClusterState state, VolumeOperations.Outcome outcome) {
+        return state.with(((VolumeOperations.Outcome.Accepted) outcome).changes());
     }
 
     @Test

@@ -39,6 +39,7 @@ public final class BackupCommands implements VolumeBackups {
     private final UsedVolumes usedVolumes;
     private final Processes processes;
     private final MirrorCache cache;
+    private final MirrorQueue mirrorQueue = new MirrorQueue();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final RestoreSpace restoreSpace;
 
@@ -115,12 +116,13 @@ public final class BackupCommands implements VolumeBackups {
                 stream,
                 progress,
                 new FileBackup(
-                                runtime,
-                                HostDirectoryVolumes.of(engine(), command),
-                                usedVolumes,
-                                cache,
-                                progress,
-                                command)::run);
+                        runtime,
+                        HostDirectoryVolumes.of(engine(), command),
+                        usedVolumes,
+                        cache,
+                        mirrorQueue,
+                        progress,
+                        command)::run);
     }
 
     @Override

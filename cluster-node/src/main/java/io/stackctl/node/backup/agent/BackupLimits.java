@@ -9,6 +9,9 @@ final class BackupLimits {
     /** The timeout for a dump command, and for a local copy of volumes. */
     static final Duration COPY_TIMEOUT = Duration.ofHours(12);
 
+    /** How long a backup without room for a mirror waits for earlier backups to release theirs. */
+    static final Duration MIRROR_WAIT = Duration.ofHours(1);
+
     /** How long restored data waits in a temporary directory for the manager's order to swap it into the volume. */
     static final Duration ACTIVATION_TIMEOUT = Duration.ofDays(2);
 

@@ -35,6 +35,7 @@ record FileBackup(
         UsedVolumes usedVolumes,
 
         MirrorCache cache,
+        MirrorQueue queue,
         ProgressMeter progress,
         VolumeBackup command) {
     /** The prefix of the tag that holds the {@link TreeDigest} of a snapshot's directory. */
@@ -81,12 +82,39 @@ record FileBackup(
     private String saveConsistently(Map<String, Path> directories)
             throws IOException, RuntimeFailure, InterruptedException {
         progress.begin(BackupProgress.Phase.COPYING, 0);
+        try (var entry = queue.enter()) {
+            MirrorSet set = awaitMirrors(directories, entry);
+            try {
+                return set.scratch().runWithSpaceCheck(() -> saveCopy(set));
+            } finally {
+                cache.release(set);
+            }
+        }
+    }
+
+    /** A backup that has passed a stalled upload may have no room until that upload releases its mirrors. */
+    private MirrorSet awaitMirrors(Map<String, Path> directories, MirrorQueue.Entry entry)
+            throws IOException, RuntimeFailure, InterruptedException {
+        if (entry.isFirst()) {
+            return acquireMirrors(directories);
+        }
+        try {
+            return acquireMirrors(directories);
+        } catch (CopyFailure _) {
+            entry.awaitEarlier(BackupLimits.MIRROR_WAIT);
+            return acquireMirrors(directories);
+        }
+    }
+
+    private MirrorSet acquireMirrors(Map<String, Path> directories)
+            throws IOException, RuntimeFailure, InterruptedException {
         MirrorSet set = cache.acquire(engine, directories, MirrorCache.Use.BACKUP);
         try {
             progress.begin(BackupProgress.Phase.COPYING, cache.requireRoomToFill(set));
-            return set.scratch().runWithSpaceCheck(() -> saveCopy(set));
-        } finally {
+            return set;
+        } catch (IOException | InterruptedException | RuntimeException failure) {
             cache.release(set);
+            throw failure;
         }
     }
 

@@ -8,6 +8,7 @@ import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.ArchiveReader;
 import io.stackctl.node.volume.files.ArchiveWriter;
+import io.stackctl.node.volume.files.ComparisonProgress;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.TreeDigest;
 import io.stackctl.spec.AnonymousVolumes;
@@ -100,7 +101,10 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
         requireUnused(name, writers, remedy);
         var checksum = new ArchiveChecksum();
         var sender = command.hasReceiver() ? direct.connect(command.getReceiver()) : Optional.<VolumeSender>empty();
-        try (var archive = new ArchiveReader(directory, command.getLive())) {
+        // The leader adds the bytes that it has relayed to this count.
+        var heartbeat = new ComparisonHeartbeat(
+                stream, () -> ExecOutput.newBuilder().setCopied(sender.isPresent() ? checksum.bytes() : 0));
+        try (var archive = new ArchiveReader(directory, command.getLive(), heartbeat)) {
             var buffer = new byte[ArchiveChecksum.PART_BYTES];
             long chunks = 0;
             for (int length = archive.read(buffer); length > 0; length = archive.read(buffer)) {
@@ -136,7 +140,11 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                 var archive = new ArchiveWriter(staged, directory)) {
             var checksum = new ArchiveChecksum();
             receiveArchive(command, data -> archive.write(checksum.add(data)));
-            archive.finish();
+            archive.finish(
+                    command.getHeartbeats()
+                            ? new ComparisonHeartbeat(
+                                    stream, () -> ExecOutput.newBuilder().setCopied(0))
+                            : ComparisonProgress.IGNORED);
             var tree = staged.seal();
             send(ExecOutput.newBuilder().setDigest(checksum.digest(command.getTree() ? tree.summary() : "")));
             if (!receive().getActivate()) {

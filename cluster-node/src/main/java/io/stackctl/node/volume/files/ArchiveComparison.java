@@ -18,20 +18,23 @@ final class ArchiveComparison {
     private static final HexFormat URI_ESCAPES = HexFormat.of().withPrefix("%");
 
     private final Path root;
+    private final ComparisonProgress progress;
 
     /** The expected contents of the files that differ. A later member of the same name may still explain them. */
     private final TreeMap<Path, FileChecksum.Value> differences = new TreeMap<>();
 
-    ArchiveComparison(Path root) {
+    ArchiveComparison(Path root, ComparisonProgress progress) {
         this.root = root;
+        this.progress = progress;
     }
 
     void compare(ArchiveMember member) throws IOException {
+        progress.advanced();
         Path file = locate(member.name());
         Optional<FileChecksum.Value> expected =
                 member.hardLinkTo().isEmpty() ? member.contents() : linkedContents(file, locate(member.hardLinkTo()));
         differences.remove(file);
-        if (expected.isPresent() && !expected.equals(FileChecksum.read(file))) {
+        if (expected.isPresent() && !expected.equals(FileChecksum.read(file, progress))) {
             differences.put(file, expected.get());
         }
         if (differences.size() > MAX_DIFFERENCES) {
@@ -52,7 +55,7 @@ final class ArchiveComparison {
         if (differences.containsKey(original)) {
             return Optional.of(differences.get(original));
         }
-        return inode(link).equals(inode(original)) ? Optional.empty() : FileChecksum.read(original);
+        return inode(link).equals(inode(original)) ? Optional.empty() : FileChecksum.read(original, progress);
     }
 
     private static Map<String, Object> inode(Path file) throws IOException {

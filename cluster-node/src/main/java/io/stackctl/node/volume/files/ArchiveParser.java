@@ -4,20 +4,18 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PrimitiveIterator;
 import java.util.StringTokenizer;
-import java.util.stream.LongStream;
 
 /**
  * Computes the checksum of each file in a tar stream, independently of the tar program. It reads the V7, ustar, GNU and
  * pax formats. Each step says how many bytes it expects, and which step follows them.
  */
-final class ArchiveParser {
+final class ArchiveParser implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 16 << 20;
-    private static final int MAX_SPARSE_REGIONS = 2 << 20;
     private static final int MAX_DIGITS = 20;
 
     private final Visitor<ArchiveMember> members;
@@ -25,8 +23,7 @@ final class ArchiveParser {
     /** What extended headers have said about the next member. */
     private final Map<String, String> extended = new HashMap<>();
 
-    private LongStream.Builder sparseMap = LongStream.builder();
-    private long sparseNumbers;
+    private final SparseMap sparseMap;
     private long position;
     private long remaining;
     private Visitor<ByteBuffer> consumer = _ -> {};
@@ -42,7 +39,8 @@ final class ArchiveParser {
         void run() throws IOException;
     }
 
-    ArchiveParser(Visitor<ArchiveMember> members) {
+    ArchiveParser(Path temporaryDirectory, Visitor<ArchiveMember> members) {
+        this.sparseMap = new SparseMap(temporaryDirectory);
         this.members = members;
     }
 
@@ -75,6 +73,11 @@ final class ArchiveParser {
         require(ended, "no end marker");
     }
 
+    @Override
+    public void close() throws IOException {
+        sparseMap.close();
+    }
+
     private void expect(long bytes, Visitor<ByteBuffer> visitor, Step then) throws IOException {
         require(bytes >= 0, "a negative size");
         remaining = bytes;
@@ -87,7 +90,7 @@ final class ArchiveParser {
         var text = new ByteArrayOutputStream();
         expect(
                 bytes,
-                data -> text.write(data.array(), data.position(), data.remaining()),
+                data -> text.write(data.array(), data.arrayOffset() + data.position(), data.remaining()),
                 () -> then.accept(text.toString(StandardCharsets.ISO_8859_1)));
     }
 
@@ -148,7 +151,7 @@ final class ArchiveParser {
             case "GNU.sparse.realsize" -> extended.put("GNU.sparse.size", value);
             case "GNU.sparse.offset", "GNU.sparse.numbytes", "GNU.sparse.map" -> {
                 for (var numbers = new StringTokenizer(value, ","); numbers.hasMoreTokens(); ) {
-                    addToMap(Long.parseLong(numbers.nextToken()));
+                    sparseMap.add(Long.parseLong(numbers.nextToken()));
                 }
             }
             default -> {}
@@ -167,16 +170,16 @@ final class ArchiveParser {
             readDecimalLine("", regions -> readPaxMap(2 * regions, () -> readContents(header, size)));
             return;
         }
-        if (sparseNumbers == 0) {
-            addToMap(0);
-            addToMap(stored);
+        if (sparseMap.unread() == 0) {
+            sparseMap.add(0);
+            sparseMap.add(stored);
         }
         readContents(header, size);
     }
 
     private void readGnuMap(TarHeader block, boolean continuation, Step then) throws IOException {
         for (long number : block.sparseMap(continuation).toArray()) {
-            addToMap(number);
+            sparseMap.add(number);
         }
         if (block.sparseMapContinues(continuation)) {
             expectText(TarHeader.BYTES, more -> readGnuMap(new TarHeader(more), true, then));
@@ -191,7 +194,7 @@ final class ArchiveParser {
             return;
         }
         readDecimalLine("", number -> {
-            addToMap(number);
+            sparseMap.add(number);
             readPaxMap(numbers - 1, then);
         });
     }
@@ -207,33 +210,28 @@ final class ArchiveParser {
         });
     }
 
-    private void addToMap(long number) throws IOException {
-        require(++sparseNumbers <= 2L * MAX_SPARSE_REGIONS, "a file with more than " + MAX_SPARSE_REGIONS + " holes");
-        sparseMap.add(number);
-    }
-
     private void readContents(TarHeader header, long size) throws IOException {
-        require(sparseNumbers % 2 == 0, "an invalid sparse file");
-        readRegion(header, sparseMap.build().iterator(), new FileChecksum(size));
+        require(sparseMap.unread() % 2 == 0, "an invalid sparse file");
+        sparseMap.beginReading();
+        readRegion(header, new FileChecksum(size));
     }
 
-    private void readRegion(TarHeader header, PrimitiveIterator.OfLong map, FileChecksum checksum) throws IOException {
-        if (!map.hasNext()) {
+    private void readRegion(TarHeader header, FileChecksum checksum) throws IOException {
+        if (sparseMap.unread() == 0) {
             endMember(header, Optional.of(checksum.finish()));
             return;
         }
-        long start = map.nextLong();
-        long end = start + map.nextLong();
+        long start = sparseMap.next();
+        long end = start + sparseMap.next();
         require(0 <= start && start <= end, "an invalid sparse file");
-        expect(end - start, data -> checksum.add(end - remaining, data), () -> readRegion(header, map, checksum));
+        expect(end - start, data -> checksum.add(end - remaining, data), () -> readRegion(header, checksum));
     }
 
     private void endMember(TarHeader header, Optional<FileChecksum.Value> contents) throws IOException {
         String hardLinkTo = header.type() == '1' ? extended.getOrDefault("linkpath", header.linkName()) : "";
         members.accept(new ArchiveMember(name(header), hardLinkTo, contents));
         extended.clear();
-        sparseMap = LongStream.builder();
-        sparseNumbers = 0;
+        sparseMap.clear();
         nextHeader();
     }
 

@@ -15,10 +15,10 @@ public final class ArchiveReader implements AutoCloseable {
     private final ArchiveParser parser;
 
     /** {@code live} accepts files that change while they are read, and so compares nothing. */
-    public ArchiveReader(VolumeDirectory directory, boolean live) throws IOException {
+    public ArchiveReader(VolumeDirectory directory, boolean live, ComparisonProgress progress) throws IOException {
         this.live = live;
-        this.comparison = new ArchiveComparison(directory.path());
-        this.parser = new ArchiveParser(comparison::compare);
+        this.comparison = new ArchiveComparison(directory.path(), progress);
+        this.parser = new ArchiveParser(directory.path().resolveSibling(""), comparison::compare);
         this.tar = Tar.create(directory.path());
     }
 
@@ -44,7 +44,8 @@ public final class ArchiveReader implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         tar.close();
+        parser.close();
     }
 }

@@ -15,7 +15,7 @@ import java.util.List;
 public final class ArchiveWriter implements AutoCloseable {
     private final ChildProcess tar;
     private final Path data;
-    private final ArchiveParser parser = new ArchiveParser(this::remember);
+    private final ArchiveParser parser;
 
     /** The members wait on disk for the comparison, because there can be millions. */
     private final Path membersFile;
@@ -31,6 +31,7 @@ public final class ArchiveWriter implements AutoCloseable {
             Files.setAttribute(staged.data(), attribute, Files.getAttribute(volume.path(), attribute));
         }
         this.data = staged.data();
+        this.parser = new ArchiveParser(staged.directory(), this::remember);
         this.membersFile = staged.directory().resolve("members");
         this.members = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(membersFile)));
         try {
@@ -66,7 +67,7 @@ public final class ArchiveWriter implements AutoCloseable {
     }
 
     /** Completes the extraction, and reads every file back. */
-    public void finish() throws IOException, InterruptedException {
+    public void finish(ComparisonProgress progress) throws IOException, InterruptedException {
         try {
             tar.input().close();
         } catch (IOException _) {
@@ -75,7 +76,7 @@ public final class ArchiveWriter implements AutoCloseable {
         Tar.checkExtraction(tar.await());
         parser.finish();
         members.flush();
-        var comparison = new ArchiveComparison(data);
+        var comparison = new ArchiveComparison(data, progress);
         try (var input = new DataInputStream(new BufferedInputStream(Files.newInputStream(membersFile)))) {
             for (long member = 0; member < memberCount; member++) {
                 comparison.compare(ArchiveMember.read(input));
@@ -87,6 +88,8 @@ public final class ArchiveWriter implements AutoCloseable {
     @Override
     public void close() throws IOException {
         tar.close();
-        members.close();
+        try (parser) {
+            members.close();
+        }
     }
 }

@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -28,8 +30,8 @@ final class FileChecksum {
     }
 
     /** Empty unless the path is a regular file. */
-    static Optional<Value> read(Path file) throws IOException {
-        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+    static Optional<Value> read(Path file, ComparisonProgress progress) throws IOException {
+        if (!isRegularFile(file)) {
             return Optional.empty();
         }
         try (var channel = FileChannel.open(file, LinkOption.NOFOLLOW_LINKS);
@@ -40,11 +42,22 @@ final class FileChecksum {
             while (position < checksum.size && channel.read(buffer.clear(), position) > 0) {
                 checksum.add(position, buffer.flip());
                 position += buffer.limit();
+                progress.advanced();
                 if (Arrays.equals(buffer.array(), ZEROS)) {
                     position = holes.nextData(position);
                 }
             }
             return Optional.of(checksum.finish());
+        }
+    }
+
+    /** Unlike {@link Files#isRegularFile}, reports errors such as a path that is too long. */
+    private static boolean isRegularFile(Path file) throws IOException {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                    .isRegularFile();
+        } catch (NoSuchFileException _) {
+            return false;
         }
     }
 

@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, OptionalLong term) {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyJobs.class);
 
-    void copy(StandbyWork.CopyJob job, BooleanSupplier wanted) throws StatusException, InterruptedException {
+    void copy(StandbyWork.CopyJob job, boolean besideMove, BooleanSupplier wanted)
+            throws StatusException, InterruptedException {
         String id = UUID.randomUUID().toString();
         String subject = "the standby copy of " + job.volumes().getFirst();
         store("begin " + subject, (state, now) -> StandbyOperations.beginCopy(state, job, id, now));
@@ -42,12 +43,22 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Opt
                     .run(id, SyncSend.Pass.CONSISTENT, 0, whileTrue(wanted));
         } catch (StatusException | RuntimeException failure) {
             String error = report(subject, failure, wanted);
+            // A move may occupy the only room for a mirror. Neither that nor a pending upgrade is a reason to relocate
+            // a standby.
+            boolean temporary =
+                    failure instanceof SyncImpossible && job.keep().isPresent() && (besideMove || awaitsUpgrade(job));
             store(
                     "fail " + subject,
-                    (state, now) -> StandbyOperations.recordFailure(state, job.volumes(), job.to(), error, now));
+                    (state, now) -> temporary
+                            ? StandbyOperations.postponeCopy(state, job, error, now)
+                            : StandbyOperations.recordFailure(state, job.volumes(), job.to(), error, now));
             return;
         }
         store("record " + subject, (state, now) -> StandbyOperations.recordCopy(state, job, id, now));
+    }
+
+    private boolean awaitsUpgrade(StandbyWork.CopyJob job) {
+        return !nodes.supportsExactSync(job.from()) && !nodes.supportsExactSync(job.to());
     }
 
     void install(StandbyWork.Install job, BooleanSupplier wanted) throws StatusException, InterruptedException {

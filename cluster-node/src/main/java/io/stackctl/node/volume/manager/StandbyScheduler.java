@@ -116,7 +116,7 @@ final class StandbyScheduler implements AutoCloseable {
                     job,
                     () -> reservations.tryReserve(job),
                     List.of(job.from(), job.to()),
-                    () -> jobs.copy(job, () -> queue.isDue(job)));
+                    () -> jobs.copy(job, reservations.isBesideMove(job), () -> queue.isDue(job)));
         }
     }
 

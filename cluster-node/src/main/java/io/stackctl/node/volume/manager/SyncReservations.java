@@ -49,6 +49,10 @@ final class SyncReservations {
         return Optional.of(() -> release(admitted, volumes));
     }
 
+    synchronized boolean isBesideMove(StandbyWork.CopyJob job) {
+        return admitted.containsAll(job.volumes());
+    }
+
     /** Admits standby updates during a part of a move that has reserved the volumes, and then waits for the last one. */
     void admitUpdatesDuring(List<String> volumes, NodeId target, AbortCheck abortCheck, StreamingCalls.Work work)
             throws StatusException, InterruptedException {

@@ -178,6 +178,12 @@ public final class VolumeNodes {
                 .isPresent();
     }
 
+    boolean supportsExactSync(NodeId node) {
+        return agents.session(node)
+                .filter(session -> session.maxLogFormat() >= EXACT_SYNC_FORMAT)
+                .isPresent();
+    }
+
     /** Two daemons of version 1.1.0 can corrupt a copy. A newer one prevents that from either end. */
     void requireExactSync(NodeId from, NodeId to, AbortCheck abortCheck) throws StatusException, InterruptedException {
         String source = VolumeReasons.name(publisher.state(), from);

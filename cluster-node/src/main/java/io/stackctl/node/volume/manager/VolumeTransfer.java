@@ -309,6 +309,7 @@ record VolumeTransfer(
                         .addAllLabels(original.getLabelsList())
                         .addAllOptions(original.getOptionsList())
                         .setReplace(request.getReplace() || target.isIncomplete(name))
+                        .setHeartbeats(true)
                         .setTree(true);
                 var read = VolumeRead.newBuilder().setName(name).setTree(true);
                 if (nodes.supportsDirectTransfer(from) && nodes.supportsDirectTransfer(to)) {
@@ -379,7 +380,10 @@ record VolumeTransfer(
         if (!start.getReplace()) {
             target.requireNoData("use --replace to overwrite its data");
         }
-        var write = VolumeWrite.newBuilder().setName(name).setReplace(start.getReplace() || target.isIncomplete(name));
+        var write = VolumeWrite.newBuilder()
+                .setName(name)
+                .setReplace(start.getReplace() || target.isIncomplete(name))
+                .setHeartbeats(true);
         VolumeListing.mounts(VolumeUsers.of(state), name)
                 .findFirst()
                 .ifPresent(mount -> write.addAllLabels(Pairs.toMessages(mount.labels()))
@@ -406,7 +410,11 @@ record VolumeTransfer(
     private void verify(String name, VolumeDigest sent, NodeCall writer) throws StatusException, InterruptedException {
         writer.send(ExecInput.newBuilder().setEnd(ExecEndOfInput.getDefaultInstance()));
         client.reportStep("Verifying " + name);
-        var written = writer.next().getDigest();
+        var output = writer.next();
+        while (!output.hasDigest()) {
+            output = writer.next();
+        }
+        var written = output.getDigest();
         if (!written.equals(sent)) {
             throw Status.DATA_LOSS
                     .withDescription(

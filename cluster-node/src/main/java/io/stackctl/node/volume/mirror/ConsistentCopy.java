@@ -55,6 +55,8 @@ public record ConsistentCopy(
 
     private static final Duration PROBE_POLL_INTERVAL = Duration.ofMillis(100);
 
+    private static final Duration MIN_REFRESH_INTERVAL = Duration.ofMillis(500);
+
     private static final int MAX_LIVE_PASSES = 4;
     private static final int MAX_PAUSES = 4;
     private static final int MAX_ACTIVE_ONLY_PAUSES = 2;
@@ -155,6 +157,7 @@ public record ConsistentCopy(
     private Attempt attempt(Mode mode, Duration expected, boolean last)
             throws IOException, RuntimeFailure, InterruptedException {
         long startedAt = System.nanoTime();
+        long refreshAt = startedAt + MIN_REFRESH_INTERVAL.toNanos();
         try {
             while (true) {
                 boolean overdue = elapsedSince(startedAt).compareTo(MAX_PROBE_WAIT) > 0;
@@ -163,6 +166,9 @@ public record ConsistentCopy(
                     return attempt.get();
                 }
                 TimeUnit.NANOSECONDS.sleep(PROBE_POLL_INTERVAL.toNanos());
+                if (System.nanoTime() - refreshAt > 0) {
+                    refreshAt = refreshMirrors();
+                }
             }
         } catch (RuntimeFailure failure) {
             // The engine refuses to pause a container that has just exited or is restarting.
@@ -174,6 +180,17 @@ public record ConsistentCopy(
             }
             return new Attempt(Optional.empty(), Duration.ZERO, false);
         }
+    }
+
+    /**
+     * Copies what was written during the wait for a probe, which would otherwise prolong the pause. Returns when to do so
+     * again, leaving at least half of the time to look for a gap between probes.
+     */
+    private long refreshMirrors() throws IOException, InterruptedException {
+        long startedAt = System.nanoTime();
+        approximate();
+        long now = System.nanoTime();
+        return now + Math.max(now - startedAt, MIN_REFRESH_INTERVAL.toNanos());
     }
 
     /** Empty if a health probe has to run first. The lock is free meanwhile, so that other copies do not wait. */

@@ -12,12 +12,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,7 +47,7 @@ class StagedCopyTest {
         try (var staged = StagedCopy.beside(volume);
                 var writer = new ArchiveWriter(staged, volume)) {
             writer.write(archive());
-            writer.finish();
+            writer.finish(ComparisonProgress.IGNORED);
             assertThat(staged.seal().summary()).isEqualTo(TreeDigest.of(root.resolve("source")));
             assertThat(volume.path().toFile().list()).containsExactly("old");
             staged.activate(volume);
@@ -135,7 +138,8 @@ class StagedCopyTest {
                     Duration.ofSeconds(30),
                     () -> Files.exists(staged.data().resolve("z")));
             plant(staged.data().resolve("a"), offset);
-            assertThatThrownBy(writer::finish).hasMessageContaining("contents of a on disk differ");
+            assertThatThrownBy(() -> writer.finish(ComparisonProgress.IGNORED))
+                    .hasMessageContaining("contents of a on disk differ");
         }
         assertThat(volume.path().toFile().list()).containsExactly("old");
     }
@@ -143,7 +147,8 @@ class StagedCopyTest {
     @Test
     void anArchiveThatDiffersFromItsSourceIsRefused() throws Exception {
         shell("echo a > source/a");
-        try (var reader = new ArchiveReader(new VolumeDirectory(root.resolve("source")), false)) {
+        try (var reader =
+                new ArchiveReader(new VolumeDirectory(root.resolve("source")), false, ComparisonProgress.IGNORED)) {
             // The archive is one record, which tar writes after it has read the file.
             assertThat(reader.read(new byte[1])).isOne();
             plant(root.resolve("source/a"), 0);
@@ -212,6 +217,51 @@ class StagedCopyTest {
         }
     }
 
+    @Test
+    void bothEndsReportProgressWithinOneFile() throws Exception {
+        shell("yes | head -c 1M > source/a");
+        var read = new AtomicInteger();
+        var written = new AtomicInteger();
+        try (var reader = new ArchiveReader(new VolumeDirectory(root.resolve("source")), false, read::incrementAndGet);
+                var staged = StagedCopy.beside(volume);
+                var writer = new ArchiveWriter(staged, volume)) {
+            var buffer = new byte[2 << 20];
+            writer.write(Arrays.copyOf(buffer, reader.read(buffer)));
+            writer.finish(written::incrementAndGet);
+        }
+        assertThat(read).hasValueGreaterThan(10);
+        assertThat(written).hasValueGreaterThan(10);
+    }
+
+    @Test
+    void aPathThatIsTooLongIsNotReportedAsADifference() {
+        assertThatThrownBy(() -> FileChecksum.read(root.resolve("directory/".repeat(500)), ComparisonProgress.IGNORED))
+                .isInstanceOf(FileSystemException.class);
+    }
+
+    @Test
+    void aFileMayHaveMillionsOfDataRegions() throws Exception {
+        // Tar refuses to set the sparse keywords, so they are renamed afterward.
+        shell("""
+        cd source; n=2100000; { echo $n; seq 0 2 $((2 * n - 1)) | sed 'a1'; } > a
+        truncate -s %512 a; yes | tr -d '\\n' | head -c $n >> a
+        yes | tr '\\n' '\\0' | head -c $((2 * n)) > expected
+        tar --format=posix --pax-option=NEW.sparse.major:=1,NEW.sparse.realsize:=$((2 * n)) -cf ../test.tar a
+        """);
+        byte[] archive = Files.readString(root.resolve("test.tar"))
+                .replace("NEW.", "GNU.")
+                .getBytes(StandardCharsets.UTF_8);
+        var members = new ArrayList<ArchiveMember>();
+        try (var parser = new ArchiveParser(root, members::add)) {
+            parser.add(archive, archive.length);
+            parser.finish();
+        }
+        assertThat(members)
+                .containsExactly(new ArchiveMember(
+                        "/a", "", FileChecksum.read(root.resolve("source/expected"), ComparisonProgress.IGNORED)));
+        assertThat(root).isDirectoryNotContaining("glob:**/stackctl-sparse*");
+    }
+
     private static void plant(Path file, long offset) throws IOException {
         var modified = Files.getLastModifiedTime(file);
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -231,14 +281,15 @@ class StagedCopyTest {
         try (var staged = StagedCopy.beside(volume);
                 var writer = new ArchiveWriter(staged, volume)) {
             writer.write(archive);
-            writer.finish();
+            writer.finish(ComparisonProgress.IGNORED);
             staged.activate(volume);
         }
     }
 
     private byte[] archive() throws Exception {
         var bytes = new ByteArrayOutputStream();
-        try (var reader = new ArchiveReader(new VolumeDirectory(root.resolve("source")), false)) {
+        try (var reader =
+                new ArchiveReader(new VolumeDirectory(root.resolve("source")), false, ComparisonProgress.IGNORED)) {
             var buffer = new byte[4096];
             for (int length = reader.read(buffer); length > 0; length = reader.read(buffer)) {
                 bytes.write(buffer, 0, length);
