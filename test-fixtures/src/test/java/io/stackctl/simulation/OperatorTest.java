@@ -1,22 +1,18 @@
 package io.stackctl.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.stackctl.node.io.Strings;
 import io.stackctl.plan.ServiceOperations.Operation;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A random operator issues every operation at any moment, on stacks that mix all features. It takes the same properties as {@link SimulationTest}.
@@ -26,24 +22,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("seeded")
 class OperatorTest {
     private static final int SEEDS = 5_000;
-    private static final int SHOWN = 30;
-    private static final int MESSAGE_LENGTH = 2_000;
 
     @Test
     @Timeout(value = 4, unit = TimeUnit.HOURS)
     void everyOperationAtAnyMomentKeepsItsPromises() {
-        var coverage = new Coverage();
-        var failures = new ConcurrentSkipListMap<Long, String>();
-        SimulationTest.seeds(SEEDS)
-                .parallel()
-                .forEach(seed ->
-                        failure(seed, OperatorScript.of(seed), coverage).ifPresent(e -> failures.put(seed, kind(e))));
-
-        System.out.println("operations and outcomes: " + coverage.counted());
-        report(failures);
-        assertThat(failures.keySet().stream().limit(SHOWN))
-                .as("failing seeds, each replays with -Dsimulation.seed=N")
-                .isEmpty();
+        Coverage coverage = new ScriptRunner<OperatorCommand>(OperatorScript::of, OperatorScenario::run)
+                .assertAllPass(SimulationTest.seeds(SEEDS));
         if (SimulationTest.seeds(SEEDS).count() >= 1_000) {
             for (var command : OperatorCommand.class.getPermittedSubclasses()) {
                 assertThat(coverage.counted()).containsKey(command.getSimpleName());
@@ -101,14 +85,26 @@ class OperatorTest {
         assertThat(world.coverage.counted()).containsKey("exit Failed");
     }
 
-    /**
-     * 26164: a replacement waits for a dependency beside its old task. 46921: a crash is reported without the start before it.
-     * 51546: a leased task's node returns after {@code volume forget}.
-     */
+    /** The seed decides only the number of nodes, the timing and the faults. */
     @ParameterizedTest
-    @ValueSource(longs = {26_164, 46_921, 51_546})
-    void rareSequencesKeepThePromises(long seed) {
-        assertThat(failure(seed, OperatorScript.of(seed), new Coverage())).isEmpty();
+    @CsvSource({
+        "replacement-awaits-dependency, 26164",
+        "crash-reported-without-start, 46921",
+        "leased-node-returns-after-forget, 51546"
+    })
+    void rareSequencesKeepThePromises(String name, long seed) throws IOException {
+        List<OperatorCommand> script = StoredScripts.read(name);
+
+        assertThatNoException().isThrownBy(() -> OperatorScenario.run(seed, script, new Coverage()));
+    }
+
+    @Test
+    void everyPrintedCommandCanBeStored() {
+        for (long seed = 0; seed < 200; seed++) {
+            for (OperatorCommand command : OperatorScript.of(seed)) {
+                assertThat(StoredScripts.parse(command.toString())).hasToString(command.toString());
+            }
+        }
     }
 
     @Test
@@ -132,47 +128,5 @@ class OperatorTest {
 
         assertThat(Shrinker.shrink(script, shorter -> shorter.containsAll(List.of(abort, remove))))
                 .containsExactly(abort, remove);
-    }
-
-    private static Optional<RuntimeException> failure(long seed, List<OperatorCommand> script, Coverage coverage) {
-        try {
-            OperatorScenario.run(seed, script, coverage);
-            return Optional.empty();
-        } catch (RuntimeException e) {
-            return Optional.of(e);
-        }
-    }
-
-    /** Returns the source location that threw the exception. */
-    private static String kind(RuntimeException e) {
-        return Stream.of(e.getStackTrace())
-                .filter(frame -> frame.getClassName().startsWith("io.stackctl")
-                        && !frame.getMethodName().equals("unless"))
-                .findFirst()
-                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
-                .orElse(e.toString());
-    }
-
-    private static void report(SortedMap<Long, String> failures) {
-        var seedsByKind = new TreeMap<String, List<Long>>();
-        failures.forEach((seed, kind) ->
-                seedsByKind.computeIfAbsent(kind, _ -> new ArrayList<>()).add(seed));
-        seedsByKind.entrySet().stream().limit(SHOWN).forEach(entry -> {
-            long seed = entry.getValue().getFirst();
-            var script = Shrinker.shrink(
-                    OperatorScript.of(seed),
-                    shorter -> failure(seed, shorter, new Coverage())
-                            .map(OperatorTest::kind)
-                            .equals(Optional.of(entry.getKey())));
-            System.out.printf(
-                    "%d seeds fail at %s; seed %d: %s%n",
-                    entry.getValue().size(),
-                    entry.getKey(),
-                    seed,
-                    failure(seed, script, new Coverage())
-                            .map(e -> Strings.truncate(String.valueOf(e.getMessage()), MESSAGE_LENGTH))
-                            .orElse(""));
-            script.forEach(command -> System.out.println("    " + command));
-        });
     }
 }

@@ -60,6 +60,8 @@ final class ReleaseSteps {
             case "node" -> service.node = option[1];
             case "start-first" -> service.startFirst = true;
             case "with" -> service.peers.add(option[1]);
+            case "was" -> service.formerName = option[1];
+            case "upload" -> service.upload = Integer.parseInt(option[1]);
             case "joins" -> service.joins = option[1];
             case "reserves" -> service.reserves = true;
             case "rolls-back" -> service.rollsBack = true;

@@ -9,7 +9,7 @@ final class Shrinker {
     private Shrinker() {}
 
     /** {@code fails}: whether a script still shows the failure. */
-    static List<OperatorCommand> shrink(List<OperatorCommand> script, Predicate<List<OperatorCommand>> fails) {
+    static <C> List<C> shrink(List<C> script, Predicate<List<C>> fails) {
         var shortest = script;
         int before;
         do {
