@@ -1,5 +1,6 @@
 package io.stackctl.cli.wait;
 
+import io.stackctl.spec.Rollout;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
@@ -84,10 +85,11 @@ public final class MovedTasks {
             String reason =
                     "the moves of service " + name + " are held back because " + TaskFailureCause.whyNotUp(cause);
             if (places.stream().anyMatch(place -> isLasting(service.spec(), place, cause))) {
-                context.printNotice(reason
-                        + "\nThey continue once that task is up; find the cause with `stackctl service ps --no-trunc "
+                // A start-first move would still wait for its replacement.
+String order = service.spec().update().order() == Rollout.Order.START_FIRST ? "--update-order stop-first " : "";
+context.printNotice(reason + "\nThey continue once that task is up; find the cause with `stackctl service ps --no-trunc "
                         + name + "`.\nTo give up the service's availability and move its tasks anyway, run"
-                        + " `stackctl service update --detach --update-failure-action continue " + name + "`");
+                        + " `stackctl service update --detach --update-failure-action continue " + order + name + "`");
                 lasting = true;
             } else if (announced.add(service.service().id())) {
                 context.printNotice(reason + "; waiting for it to recover");
