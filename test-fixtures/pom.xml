@@ -113,7 +113,7 @@
     </profile>
     <profile>
       <id>operator</id>
-      <properties><it.test>OperatorTest</it.test><simulation.seeds/></properties>
+      <properties><it.test>OperatorTest,EditOperatorTest</it.test><simulation.seeds/></properties>
     </profile>
     <profile>
       <id>corpus</id>

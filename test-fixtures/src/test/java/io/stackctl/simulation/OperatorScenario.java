@@ -118,7 +118,7 @@ final class OperatorScenario {
                 Instant.EPOCH);
     }
 
-    private void begin(int nodes) {
+    static void formCluster(World world, int nodes) {
         var usual = world.state.settings();
         world.leader.request(new Change.PutSettings(new ClusterSettings(
                         Optional.of(new ClusterId("cluster")),
@@ -133,6 +133,10 @@ final class OperatorScenario {
         for (int i = 0; i < nodes; i++) {
             world.add(upgraded(NodeBuilder.node("n" + i, NODE_MEMORY, Instant.EPOCH)));
         }
+    }
+
+    private void begin(int nodes) {
+        formCluster(world, nodes);
         operator.run(new OperatorCommand.CreateObject(ObjectKind.NETWORK, ServiceFile.EXTERNAL_NETWORK));
         operator.run(new OperatorCommand.CreateObject(ObjectKind.SECRET, ServiceFile.EXTERNAL_SECRET));
         operator.run(new OperatorCommand.CreateObject(ObjectKind.CONFIG, ServiceFile.EXTERNAL_CONFIG));

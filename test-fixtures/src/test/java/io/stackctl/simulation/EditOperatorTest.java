@@ -1,0 +1,42 @@
+package io.stackctl.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+
+/** A random operator edits any field of a service while nodes change and break. It takes the same properties as {@link SimulationTest}. */
+@Tag("simulation")
+@Tag("seeded")
+class EditOperatorTest {
+    private static final int SEEDS = 3_000;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "/operator-scripts/edits.csv", delimiter = '|')
+    void sequencesThatOnceFailedAreSafe(String name, long seed, String commands) {
+        List<EditCommand> script =
+                Stream.of(commands.split(";", -1)).map(EditCommand::parse).toList();
+
+        assertThatNoException().as(name).isThrownBy(() -> EditScenario.run(seed, script, new Coverage()));
+    }
+
+    @Test
+    @Timeout(value = 4, unit = TimeUnit.HOURS)
+    void everyChangeIsASafeRollout() {
+        Coverage coverage = new ScriptRunner<EditCommand>(EditScript::of, EditScenario::run)
+                .assertAllPass(SimulationTest.seeds(SEEDS));
+
+        if (SimulationTest.seeds(SEEDS).count() >= 1_000) {
+            assertThat(coverage.counted())
+                    .containsKeys("exit Converged", "exit Failed", "exit RolledBack")
+                    .containsKeys("stop checked", "start-first checked", "unplaced slot checked");
+        }
+    }
+}
