@@ -1,6 +1,7 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Phase;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
@@ -85,7 +86,7 @@ final class ReplacementGate {
         if (next.node().isEmpty() && unplaced().findAny().isPresent()) {
             return false;
         }
-        return isReplacedByRollout(old) || moves().allowsHandover(next);
+        return (isReplacedByRollout(old) || moves().allowsHandover(next)) && !collidesWithRetry(next);
     }
 
     /** Any other task is only moving, even during a rollout. */
@@ -109,6 +110,33 @@ final class ReplacementGate {
         return draft.slotIndex(service).places().stream()
                 .filter(place -> SlotAvailability.lacksNode(place.newest())
                         && place.occupants().size() > 1);
+    }
+
+    /** A failed replacement gives up its share of the parallelism, but its next attempt can still stop the old task. */
+    private boolean collidesWithRetry(Task next) {
+        if (next.after().isEmpty() || policy().parallelism() == 0) {
+            return false;
+        }
+        List<Task> starting = draft.slotIndex(service).places().stream()
+                .filter(this::isDownForHandover)
+                .map(Place::newest)
+                .toList();
+        return starting.size() >= policy().parallelism()
+                && (SlotHealth.restarts(next) > 0 || starting.stream().anyMatch(task -> SlotHealth.restarts(task) > 0));
+    }
+
+    private boolean isDownForHandover(Place place) {
+        Task task = place.newest();
+        if (task.after().isEmpty() || !task.alive() || Replacement.hasServingTask(draft, place)) {
+            return false;
+        }
+        boolean followsCrash = place.tasks().stream()
+                .anyMatch(other -> other.id().equals(task.after().get()) && other.phase().failure());
+        return !followsCrash
+                && task.occupiesSlot()
+                && task.node().isPresent()
+                && !draft.isLost(task.node())
+                && !SlotRolloutStates.hasPassed(draft, service, task.createdAt().plus(draft.spec(service).pace().progressDeadline()));
     }
 
     /** The order of the service's current spec, which may be newer than that of its tasks. */

@@ -1,5 +1,8 @@
 package io.stackctl.reconcile;
 
+import io.stackctl.schedule.Constraints;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
@@ -61,7 +64,8 @@ final class UnplacedSlots {
             return new SlotRolloutState(place, Stage.LEFT_OUT, Optional.empty());
         }
         boolean unrelatedToSpec = slot.evidence() == Evidence.UNRELATED || Replacement.isOnDrainedNode(draft, place);
-        if (unrelatedToSpec && lastProgress.isPresent() && needsOperator(task) && hasWaited(task, GRACE_PERIOD)) {
+        boolean specIsBlameless = (unrelatedToSpec && lastProgress.isPresent()) || wasAlreadyStranded(place);
+        if (specIsBlameless && needsOperator(task) && hasWaited(task, GRACE_PERIOD)) {
             return new SlotRolloutState(place, Stage.FAILED_FOR_GOOD, Optional.empty(), Evidence.UNRELATED);
         }
         if (Replacement.hasServingTask(draft, place)
@@ -70,6 +74,27 @@ final class UnplacedSlots {
             return new SlotRolloutState(place, Stage.IN_WORK, Optional.empty());
         }
         return slot;
+    }
+
+    /** Whether the slot's old task must leave its node, and the previous spec would find no other node either. */
+    private boolean wasAlreadyStranded(Place place) {
+        Task old = place.occupants().getFirst();
+        if (!Replacement.isServing(draft, old)) {
+            return false;
+        }
+        ServiceSpec spec = draft.spec(service);
+        ServiceSpec previous = service.previous()
+                .flatMap(version -> draft.state().specs().get(new SpecKey(service.id(), version)))
+                .orElse(draft.spec(old));
+        boolean excluded = old.node()
+                .flatMap(draft.state().nodes()::get)
+                .filter(node -> !Constraints.match(spec.placement().constraints(), node))
+                .isPresent();
+        return (excluded || Replacement.isOnDrainedNode(draft, place))
+                && spec.placement().equals(previous.placement())
+                && spec.resources().reservation().equals(previous.resources().reservation())
+                && spec.container().mounts().equals(previous.container().mounts())
+&& spec.ports().equals(previous.ports());
     }
 
     private boolean hasWaited(Task task, Duration time) {
