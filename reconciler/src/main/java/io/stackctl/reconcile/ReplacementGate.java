@@ -1,7 +1,6 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Phase;
-import io.stackctl.rollout.SlotHealth;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
@@ -9,6 +8,7 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.rollout.MoveBudget;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotAvailability.State;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Mode;
@@ -131,12 +131,16 @@ final class ReplacementGate {
             return false;
         }
         boolean followsCrash = place.tasks().stream()
-                .anyMatch(other -> other.id().equals(task.after().get()) && other.phase().failure());
+                .anyMatch(other ->
+                        other.id().equals(task.after().get()) && other.phase().failure());
         return !followsCrash
                 && task.occupiesSlot()
                 && task.node().isPresent()
                 && !draft.isLost(task.node())
-                && !SlotRolloutStates.hasPassed(draft, service, task.createdAt().plus(draft.spec(service).pace().progressDeadline()));
+                && !SlotRolloutStates.hasPassed(
+                        draft,
+                        service,
+                        task.createdAt().plus(draft.spec(service).pace().progressDeadline()));
     }
 
     /** The order of the service's current spec, which may be newer than that of its tasks. */

@@ -1,16 +1,16 @@
 package io.stackctl.reconcile;
 
-import io.stackctl.schedule.Constraints;
-import io.stackctl.cluster.SpecKey;
-import io.stackctl.spec.ServiceSpec;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.reconcile.SlotRolloutState.Evidence;
 import io.stackctl.reconcile.SlotRolloutState.Stage;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,7 +94,7 @@ final class UnplacedSlots {
                 && spec.placement().equals(previous.placement())
                 && spec.resources().reservation().equals(previous.resources().reservation())
                 && spec.container().mounts().equals(previous.container().mounts())
-&& spec.ports().equals(previous.ports());
+                && spec.ports().equals(previous.ports());
     }
 
     private boolean hasWaited(Task task, Duration time) {

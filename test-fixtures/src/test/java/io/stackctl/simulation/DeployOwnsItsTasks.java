@@ -1,12 +1,11 @@
 package io.stackctl.simulation;
 
-import io.stackctl.spec.Constraint;
-import io.stackctl.cluster.Node;
 import io.stackctl.cli.client.StatusReader;
 import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
@@ -15,6 +14,7 @@ import io.stackctl.plan.Effect;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
@@ -59,7 +59,8 @@ final class DeployOwnsItsTasks implements Invariant {
     }
 
     private static boolean excludes(Constraint constraint, Node node) {
-        boolean equal = constraint.value().equals(node.labels().get(constraint.key().replace("node.labels.", "")));
+        boolean equal =
+                constraint.value().equals(node.labels().get(constraint.key().replace("node.labels.", "")));
         return equal != (constraint.operator() == Constraint.Operator.EQUAL);
     }
 
@@ -120,8 +121,12 @@ final class DeployOwnsItsTasks implements Invariant {
         }
         boolean changesNoTask = started.isEmpty() && history.tasks().containsAll(deploy.serving());
         // No deploy succeeds before a slot has recovered from its last crash.
-boolean hasCrashed = history.tasks().stream().anyMatch(task -> task.attempts().total() > 0 || task.phase() == Phase.FAILED);
-Violation.unless(!changesNoTask || hasCrashed || world.now.isBefore(deploy.since().plus(monitor)),
+        boolean hasCrashed =
+                history.tasks().stream().anyMatch(task -> task.attempts().total() > 0 || task.phase() == Phase.FAILED);
+        Violation.unless(
+                !changesNoTask
+                        || hasCrashed
+                        || world.now.isBefore(deploy.since().plus(monitor)),
                 "a deploy that starts no task waits for a monitor period %s",
                 history);
     }

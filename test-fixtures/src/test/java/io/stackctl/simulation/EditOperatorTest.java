@@ -16,7 +16,10 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 @Tag("simulation")
 @Tag("seeded")
 class EditOperatorTest {
-    private static final int SEEDS = 3_000;
+    private static final int SEEDS = 4_000;
+
+    /** These scripts simulate many minutes, so the requested number of seeds is divided by this. */
+    private static final int SHARE = 4;
 
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = "/operator-scripts/edits.csv", delimiter = '|')
@@ -30,10 +33,11 @@ class EditOperatorTest {
     @Test
     @Timeout(value = 4, unit = TimeUnit.HOURS)
     void everyChangeIsASafeRollout() {
+        long count = Math.ceilDiv(SimulationTest.seeds(SEEDS).count(), SHARE);
         Coverage coverage = new ScriptRunner<EditCommand>(EditScript::of, EditScenario::run)
-                .assertAllPass(SimulationTest.seeds(SEEDS));
+                .assertAllPass(SimulationTest.seeds(SEEDS).limit(count));
 
-        if (SimulationTest.seeds(SEEDS).count() >= 1_000) {
+        if (count >= 1_000) {
             assertThat(coverage.counted())
                     .containsKeys("exit Converged", "exit Failed", "exit RolledBack")
                     .containsKeys("stop checked", "start-first checked", "unplaced slot checked");

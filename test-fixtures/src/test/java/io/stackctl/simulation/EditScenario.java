@@ -1,11 +1,11 @@
 package io.stackctl.simulation;
 
-import io.stackctl.node.control.loop.Request;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.api.RequestReader;
+import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.NetworkRequests;
 import io.stackctl.node.control.request.NodeRequests;
@@ -99,12 +99,7 @@ final class EditScenario {
             require(new NetworkRequests.Create(handlers.id(), network));
             for (ObjectKind kind : List.of(ObjectKind.SECRET, ObjectKind.CONFIG)) {
                 require(new ContentRequests.Create(
-                                handlers.id(),
-                                kind,
-                                name,
-                                Immutable.emptyMap(),
-                                Bytes.of(new byte[] {1}),
-                                Optional.empty()));
+                        handlers.id(), kind, name, Immutable.emptyMap(), Bytes.of(new byte[] {1}), Optional.empty()));
             }
         }
         world.settle(Duration.ofSeconds(1));

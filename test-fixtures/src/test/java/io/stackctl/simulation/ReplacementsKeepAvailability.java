@@ -51,7 +51,9 @@ final class ReplacementsKeepAvailability implements Invariant {
         long starting = gaps.values().stream()
                 .flatMap(task -> world.state.tasks().get(task.key()).stream())
                 .filter(task -> ServiceHistory.isWanted(task) && task.node().isPresent() && !isOverdue(world, task))
-.filter(task -> history.successor(task).map(newer -> newer.node().isPresent()).orElse(true))
+                .filter(task -> history.successor(task)
+                        .map(newer -> newer.node().isPresent())
+                        .orElse(true))
                 .count();
         Violation.unless(
                 !history.alwaysSince(next.createdAt(), policy -> exceeds(starting, policy)),
@@ -76,9 +78,12 @@ final class ReplacementsKeepAvailability implements Invariant {
                             && task.version().equals(next.version())
                             && !task.createdAt().isBefore(other.createdAt()));
             boolean recovers = history.tasks(other.slot()).anyMatch(task -> task.phase() == Phase.RUNNING);
-            // If the slot was already down under another version, a healthy slot must show whether this one is at fault.
-boolean isTrial = !other.version().equals(next.version()) && history.tasks().stream().anyMatch(ServiceHistory::serves);
-Violation.unless(!fails || recovers || isTrial,
+            // If the slot was already down under another version, a healthy slot must show whether this one is at
+            // fault.
+            boolean isTrial = !other.version().equals(next.version())
+                    && history.tasks().stream().anyMatch(ServiceHistory::serves);
+            Violation.unless(
+                    !fails || recovers || isTrial,
                     "slot %s is stopped while the replacement in slot %s fails %s",
                     next.slot().suffix(),
                     other.slot().suffix(),

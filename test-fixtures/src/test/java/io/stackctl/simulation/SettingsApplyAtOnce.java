@@ -1,12 +1,9 @@
 package io.stackctl.simulation;
 
-import io.stackctl.cluster.Slot;
-import java.time.Instant;
-import java.util.Map;
-import java.util.TreeMap;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
@@ -14,12 +11,15 @@ import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The order, the drain time and the restart policy are those of the service's current spec, whatever spec a task has. */
 final class SettingsApplyAtOnce implements Invariant {
     private final ServiceHistory history;
-private final Map<Slot, Instant> replacingSince = new TreeMap<>();
+    private final Map<Slot, Instant> replacingSince = new TreeMap<>();
 
     SettingsApplyAtOnce(ServiceHistory history) {
         this.history = history;
@@ -44,12 +44,15 @@ private final Map<Slot, Instant> replacingSince = new TreeMap<>();
         }
         for (Task old : history.stopped()) {
             history.successor(old).ifPresent(next -> checkStartFirst(world, old, next));
-}
-replacingSince.keySet().removeIf(slot -> history.tasks(slot).filter(Task::occupiesSlot).count() < 2);
-for (Task task : history.tasks()) {
-if (task.occupiesSlot()) {
-history.successor(task).ifPresent(next -> replacingSince.putIfAbsent(next.slot(), next.createdAt()));
-}}
+        }
+        replacingSince
+                .keySet()
+                .removeIf(slot -> history.tasks(slot).filter(Task::occupiesSlot).count() < 2);
+        for (Task task : history.tasks()) {
+            if (task.occupiesSlot()) {
+                history.successor(task).ifPresent(next -> replacingSince.putIfAbsent(next.slot(), next.createdAt()));
+            }
+        }
     }
 
     private void checkStopFirst(Task next) {
@@ -76,7 +79,8 @@ history.successor(task).ifPresent(next -> replacingSince.putIfAbsent(next.slot()
 
     /** The retry of a failed replacement keeps the order with which the replacement began. */
     private boolean hasOrder(Task next, Rollout.Order order) {
-        return history.alwaysSince(replacingSince.getOrDefault(next.slot(), next.createdAt()), policy -> policy.order() == order);
+        return history.alwaysSince(
+                replacingSince.getOrDefault(next.slot(), next.createdAt()), policy -> policy.order() == order);
     }
 
     /** Whether a task holds nothing that its replacement may need. */

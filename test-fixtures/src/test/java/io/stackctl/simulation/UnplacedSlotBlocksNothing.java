@@ -54,7 +54,7 @@ final class UnplacedSlotBlocksNothing implements Invariant {
     private boolean hasNothingElseToAwait(World world) {
         return world.state.services().size() == 1
                 && history.tasks().stream().anyMatch(ServiceHistory::serves)
-&& specBefore.filter(this::needsSameNodes).isPresent()
+                && specBefore.filter(this::needsSameNodes).isPresent()
                 && history.tasks().stream()
                         .allMatch(task ->
                                 task.node().isEmpty() || ServiceHistory.serves(task) || task.phase() == Phase.SHUTDOWN);
