@@ -10,7 +10,7 @@ import io.stackctl.cluster.Node;
  */
 final class NodeCandidate implements Comparable<NodeCandidate> {
     /** The number of recent failures at which a node is avoided. */
-    private static final int FAILURE_THRESHOLD = 5;
+    static final int FAILURE_THRESHOLD = 5;
 
     private final NodeLoad load;
     private final ServiceLoad service;

@@ -4,6 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Table;
@@ -33,12 +34,14 @@ public final class NodeLoads {
     private final BitSet impaired = new BitSet();
     private final TaskTable tasks;
     private final Instant now;
+    private final ClusterState state;
     private final Demands demands;
 
-    private NodeLoads(Demands demands, Iterable<Node> members, TaskTable tasks, Instant now) {
+    private NodeLoads(ClusterState state, Iterable<Node> members, TaskTable tasks, Instant now) {
         this.tasks = tasks;
         this.now = now;
-        this.demands = demands;
+        this.state = state;
+        this.demands = new Demands(state);
         var encrypted = new EncryptedNetworks();
         for (var node : members) {
             var load = new NodeLoad(node, nodes.size(), encrypted);
@@ -74,7 +77,7 @@ public final class NodeLoads {
 
     /** Computes the current loads. {@code now} determines which failures are recent. */
     public static NodeLoads of(ClusterState state, Instant now) {
-        var loads = new NodeLoads(new Demands(state), state.nodes(), state.tasks(), now);
+        var loads = new NodeLoads(state, state.nodes(), state.tasks(), now);
         for (var service : loads.demands.servicesThatOccupyNodes()) {
             for (var task : state.tasks().of(service)) {
                 if (task.alive()) {
@@ -94,7 +97,7 @@ public final class NodeLoads {
     /** The loads that the nodes would have if they were all up and ran no tasks. */
     static NodeLoads ofEmptyNodes(ClusterState state) {
         var readyNodes = state.nodes().values().map(NodeLoads::asReady).toList();
-        return new NodeLoads(new Demands(state), readyNodes, TaskTable.EMPTY, state.at());
+        return new NodeLoads(state, readyNodes, TaskTable.EMPTY, state.at());
     }
 
     private static Node asReady(Node node) {
@@ -148,10 +151,11 @@ public final class NodeLoads {
      * few services.
      */
     private ServiceLoad service(ServiceId service) {
-        return services.computeIfAbsent(service, _ -> count(tasks.of(service)));
+        return services.computeIfAbsent(service, _ -> count(service));
     }
 
-    private ServiceLoad count(Table<TaskId, Task> serviceTasks) {
+    private ServiceLoad count(ServiceId service) {
+        Table<TaskId, Task> serviceTasks = tasks.of(service);
         var counted = new ServiceLoad();
         for (var task : serviceTasks) {
             if (task.alive() && task.shouldRun()) {
@@ -161,8 +165,24 @@ public final class NodeLoads {
         for (var failure : RecentFailures.count(serviceTasks, now)) {
             node(failure.node())
                     .ifPresent(load -> counted.addFailures(failure.version(), load.index(), failure.count()));
+            state.services()
+                    .get(service)
+                    .filter(live -> rollbackWouldRepeat(live, failure))
+                    .ifPresent(live -> node(failure.node())
+                            .ifPresent(load -> counted.addFailures(
+                                    live.version(), load.index(), NodeCandidate.FAILURE_THRESHOLD)));
         }
         return counted;
+    }
+
+    /** If a failed update only moved tasks, the restored spec would fail on that node too. */
+    private boolean rollbackWouldRepeat(Service service, RecentFailures.Failure failure) {
+        return Slots.isRollingBack(service)
+                && !failure.version().equals(service.version())
+                && state.specs()
+                        .get(new SpecKey(service.id(), failure.version()))
+                        .filter(state.spec(service)::keepsTasksOf)
+                        .isPresent();
     }
 
     /** The node as a candidate for tasks of the spec. */

@@ -84,7 +84,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         return new Slots(kept.reversed(), surplus, List.of(), kept.size());
     }
 
-    private static boolean isRollingBack(Service service) {
+    static boolean isRollingBack(Service service) {
         return service.progress() instanceof Progress.Rolling rolling && rolling.direction() == Progress.Direction.BACK;
     }
 

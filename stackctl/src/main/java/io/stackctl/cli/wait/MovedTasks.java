@@ -1,6 +1,5 @@
 package io.stackctl.cli.wait;
 
-import io.stackctl.spec.Rollout;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
@@ -19,6 +18,7 @@ import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.StartWatch;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
+import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
 import java.time.Duration;
@@ -86,8 +86,11 @@ public final class MovedTasks {
                     "the moves of service " + name + " are held back because " + TaskFailureCause.whyNotUp(cause);
             if (places.stream().anyMatch(place -> isLasting(service.spec(), place, cause))) {
                 // A start-first move would still wait for its replacement.
-String order = service.spec().update().order() == Rollout.Order.START_FIRST ? "--update-order stop-first " : "";
-context.printNotice(reason + "\nThey continue once that task is up; find the cause with `stackctl service ps --no-trunc "
+                String order = service.spec().update().order() == Rollout.Order.START_FIRST
+                        ? "--update-order stop-first "
+                        : "";
+                context.printNotice(reason
+                        + "\nThey continue once that task is up; find the cause with `stackctl service ps --no-trunc "
                         + name + "`.\nTo give up the service's availability and move its tasks anyway, run"
                         + " `stackctl service update --detach --update-failure-action continue " + order + name + "`");
                 lasting = true;
