@@ -66,7 +66,9 @@ final class UnplacedSlots {
         boolean unrelatedToSpec = slot.evidence() == Evidence.UNRELATED || Replacement.isOnDrainedNode(draft, place);
         boolean specIsBlameless = (unrelatedToSpec && lastProgress.isPresent()) || wasAlreadyStranded(place);
         if (specIsBlameless && needsOperator(task) && hasWaited(task, GRACE_PERIOD)) {
-            return new SlotRolloutState(place, Stage.FAILED_FOR_GOOD, Optional.empty(), Evidence.UNRELATED);
+            // A spec that has run nowhere still gets the failure action.
+            Evidence evidence = lastProgress.isPresent() ? Evidence.UNRELATED : Evidence.NONE;
+            return new SlotRolloutState(place, Stage.FAILED_FOR_GOOD, Optional.empty(), evidence);
         }
         if (Replacement.hasServingTask(draft, place)
                 && (slot.stage() == Stage.IN_WORK
