@@ -94,11 +94,26 @@ final class NetworkPlanner {
                 .ofNetwork(live.name());
         if (!users.isEmpty()) {
             draft.refusals.add(new Refusal.NetworkInUse(live.name(), fields, users));
+            if (reusesSubnet(live, wanted)) {
+                draft.refusals.add(new Refusal.UnfitAddresses(
+                        live.name(),
+                        "under another name it also needs another subnet, because the old network keeps its own"));
+            }
             return;
         }
+        StandaloneContainerCheck.check(draft.state(), live).ifPresent(draft.refusals::add);
         draft.changes.add(new Change.PutNetwork(live.markedForRemoval()));
         create(wanted);
         draft.steps.add(new PlanStep.Change(subject, fields, new Effect.Remade()));
+    }
+
+    private static boolean reusesSubnet(Network live, NetworkSpec wanted) {
+        boolean ipv4 = wanted.pools().stream()
+                .anyMatch(pool ->
+                        PoolCheck.subnet(live).filter(pool.subnet()::overlaps).isPresent());
+        boolean ipv6 =
+                live.ipv6().isPresent() && live.ipv6().equals(wanted.ipv6().flatMap(NetworkSpec.Ipv6Pool::subnet));
+        return ipv4 || ipv6;
     }
 
     private void keepOrPrune(Network network) {

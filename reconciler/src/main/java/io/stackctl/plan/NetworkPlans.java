@@ -95,6 +95,7 @@ public final class NetworkPlans {
             return new Outcome.Refused(new Refusal.InUse(Subject.of(live), users));
         }
         return checkRevisions(state, live, stepwise)
+                .or(() -> StandaloneContainerCheck.check(state, live))
                 .<Outcome>map(Outcome.Refused::new)
                 .orElseGet(() -> new Outcome.Accepted(
                         live,

@@ -116,7 +116,7 @@ final class PoolCheck {
     }
 
     /** The network's allocated subnet, or else its configured subnet. */
-    private static Optional<Subnet> subnet(Network network) {
+    static Optional<Subnet> subnet(Network network) {
         return network.subnet()
                 .or(() -> network.spec().pools().stream()
                         .map(NetworkSpec.Pool::subnet)

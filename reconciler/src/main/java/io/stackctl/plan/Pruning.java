@@ -48,6 +48,7 @@ public final class Pruning {
             if (!network.removing()
                     && revision.isPresent()
                     && !isNeededByRevision(state, network)
+                    && StandaloneContainerCheck.check(state, network).isEmpty()
                     && ObjectUsage.of(after).ofNetwork(network.name()).isEmpty()) {
                 changes.add(new Change.PutNetwork(network.markedForRemoval()));
             }

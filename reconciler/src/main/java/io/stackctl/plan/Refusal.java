@@ -170,7 +170,7 @@ public sealed interface Refusal {
         }
     }
 
-    /** A driver option of the network is invalid or unsupported. */
+    /** The network's options or current state do not allow the request. */
     record UnfitOption(String network, String why) implements Refusal {
         @Override
         public String message() {

@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Plans updates of services to specs that are already stored: for a rollback, an abort, and the second half of a deploy
@@ -34,6 +36,8 @@ import java.util.TreeSet;
  * names are still free and their references still exist.
  */
 final class RevisionPlanner {
+    private static final int MAX_LISTED_NETWORKS = 10;
+
     final PlanDraft draft;
 
     private final ClusterState state;
@@ -192,11 +196,19 @@ final class RevisionPlanner {
     Planned planRestore(Stack stack, StackRevision target, Optional<StackRevision.OnFailure> onFailure, String note) {
         var context = draft.context();
         long from = stack.current().map(StackRevision::number).orElse(0L);
+        // An abort or automatic rollback must still end the release, so it names what it cannot restore.
+        List<String> unrestored = RecreatedNetworks.since(draft, target).stream()
+                .map(Refusal::message)
+                .toList();
+        String message = Stream.concat(
+                        Stream.of(context.message() + note), unrestored.stream().limit(MAX_LISTED_NETWORKS))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
         var revision = new StackRevision(
                 from + 1,
                 now,
                 context.author(),
-                context.message() + note,
+                message,
                 target.gitRevision(),
                 Optional.of(target.number()),
                 draft.services,
@@ -212,6 +224,7 @@ final class RevisionPlanner {
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
         var warnings = new ArrayList<>(StandbyRemovals.warnings(state, draft.changes));
         warnings.addAll(ServiceWarnings.restoredSecrets(draft));
+        warnings.addAll(unrestored);
         return plan(from, from + 1, warnings);
     }
 

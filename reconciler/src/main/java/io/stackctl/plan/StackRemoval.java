@@ -32,7 +32,7 @@ public final class StackRemoval {
         /** The stack does not exist. */
         record Nothing(Refusal.Unknown why) implements Outcome {}
 
-        /** Services outside the stack still use its objects. */
+        /** Services or containers outside the stack still use its objects. */
         record Refused(List<Refusal> reasons) implements Outcome {
             public Refused {
                 reasons = List.copyOf(reasons);
@@ -113,6 +113,7 @@ public final class StackRemoval {
     private void remove(Network network) {
         var subject = Subject.of(network);
         refuseIfUsed(subject, externalUsage().ofNetwork(network.name()));
+        StandaloneContainerCheck.check(state, network).ifPresent(refusals::add);
         addStep(subject, 0);
         changes.add(new Change.PutNetwork(network.markedForRemoval()));
     }

@@ -83,6 +83,7 @@ public final class StackRollback {
             boolean immediately = extra.preDeploy() || nameIsNeeded;
             planner.remove(extra, immediately);
         }
+        planner.draft.refusals.addAll(RecreatedNetworks.since(planner.draft, target));
         List<Refusal> refusals = planner.check(target.number());
         if (!refusals.isEmpty()) {
             return new Planned.Refused(refusals);

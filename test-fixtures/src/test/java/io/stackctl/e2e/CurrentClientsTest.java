@@ -225,7 +225,9 @@ class CurrentClientsTest {
             assertThat(node.docker("compose ps -aq")).isEmpty();
         }
         manager.docker("service rm api");
-        manager.docker("network rm shared");
+        await(
+                "the nodes report that the containers are gone",
+                () -> manager.attempt("network rm shared").code() == 0);
     }
 
     @Test

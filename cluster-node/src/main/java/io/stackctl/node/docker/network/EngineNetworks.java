@@ -251,7 +251,8 @@ public final class EngineNetworks {
                     Kind.REFUSED,
                     "subnet " + subnet + " of network " + network.spec().name() + " is in use on this host ("
                             + user.get()
-                            + "); remove leftover networks (docker network prune), give the network another subnet, or use "
+                            + "); stop the containers on leftover networks (docker network inspect lists them) and "
+                            + "remove those networks (docker network prune), give the network another subnet, or use "
                             + "another --default-addr-pool for the cluster");
         }
     }

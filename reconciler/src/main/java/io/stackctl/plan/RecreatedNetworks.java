@@ -1,0 +1,37 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Network;
+import io.stackctl.cluster.StackRevision;
+import java.util.List;
+
+/** Finds the networks that a rollback cannot restore. A revision stores only network IDs, not their settings. */
+final class RecreatedNetworks {
+    private RecreatedNetworks() {}
+
+    /** One reason for each network of the stack that the revision's services use and that was since recreated. */
+    static List<Refusal> since(PlanDraft draft, StackRevision target) {
+        ClusterState state = draft.state();
+        boolean allRemain = target.networks().stream()
+                .allMatch(id -> state.networks()
+                        .get(id)
+                        .filter(network -> !network.removing())
+                        .isPresent());
+        if (allRemain) {
+            return List.of();
+        }
+        return target.services().values().stream()
+                .flatMap(key -> state.spec(key).networks().stream())
+                .flatMap(attachment -> Owners.network(state, attachment.network()).stream())
+                .filter(network ->
+                        draft.owns(network.stack()) && !target.networks().contains(network.id()))
+                .map(Network::name)
+                .distinct()
+                .<Refusal>map(name -> new Refusal.UnfitOption(
+                        name,
+                        "it was recreated after revision " + target.number()
+                                + ", so a rollback cannot restore its settings; deploy that revision's compose files,"
+                                + " and rename the network if it is in use"))
+                .toList();
+    }
+}
