@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.FileReference;
+import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -33,6 +34,19 @@ final class ServiceWarnings {
                 && !spec.mode().job()
                 && !RunTemplates.hasNoReplicas(spec)
                 && spec.restart().condition() == Restart.Condition.NONE;
+    }
+
+    static List<String> unservedPorts(PlanDraft draft) {
+        return draft.spec().services().stream()
+                .filter(spec -> spec.ports().stream().anyMatch(ServiceWarnings::isSctpIngress))
+                .map(
+                        spec -> "service " + spec.name()
+                                + ": no node serves its SCTP ingress ports, because the routing mesh carries only TCP and UDP; publish them with `mode: host`")
+                .toList();
+    }
+
+    private static boolean isSctpIngress(PortSpec port) {
+        return port.protocol() == PortSpec.Protocol.SCTP && port.mode() == PortSpec.PublishMode.INGRESS;
     }
 
     /** For a rollback. */

@@ -182,6 +182,8 @@ public final class StackPlanner {
     private static List<String> recurringWarnings(PlanDraft draft, ClusterState after, PlacementPreview placement) {
         var warnings = new ArrayList<>(NetworkPlanner.recurringWarnings(draft));
         warnings.addAll(VolumeWarnings.of(draft, after));
+        warnings.addAll(ServiceWarnings.unservedPorts(draft));
+        warnings.addAll(PlacementWarnings.of(draft, after));
         warnings.addAll(ColocationCheck.warnings(draft, after));
         warnings.addAll(VolumeSharing.warnings(draft, placement.volumes()));
         for (var spec : draft.spec().services()) {

@@ -42,7 +42,8 @@ final class VolumeWarnings {
 
     static List<String> of(PlanDraft draft, ClusterState after) {
         var warnings = new VolumeWarnings(draft, after);
-        var texts = new ArrayList<String>(warnings.optionConflicts());
+        var texts = new ArrayList<String>(warnings.driverConflicts());
+        texts.addAll(warnings.optionConflicts());
         texts.addAll(warnings.sharedStorageConflicts());
         draft.planned.stream()
                 .filter(PlannedService::changesVersion)
@@ -72,6 +73,52 @@ final class VolumeWarnings {
         return texts;
     }
 
+    /** Reports volumes that are local although the file describes shared storage, or the reverse. */
+    private List<String> driverConflicts() {
+        var texts = new TreeMap<String, String>();
+        for (ServiceSpec spec : draft.spec().services()) {
+            for (MountSpec.Volume volume : VolumeDrivers.dataVolumes(spec).toList()) {
+                driverConflict(spec, volume)
+                        .ifPresent(text -> texts.putIfAbsent(volume.name().orElseThrow(), text));
+            }
+        }
+        return List.copyOf(texts.values());
+    }
+
+    private Optional<String> driverConflict(ServiceSpec spec, MountSpec.Volume volume) {
+        String name = volume.name().orElseThrow();
+        var drivers = new VolumeDrivers(draft.state(), spec);
+        Optional<VolumeDrivers.Existing> existing = drivers.contradictedBy(volume);
+        if (existing.isPresent()) {
+            var differences =
+                    volume.effectiveDriver().differences(existing.get().mount().effectiveDriver());
+            return Optional.of(conflictWarning(
+                    name, servicesMounting(volume), hostnames(existing.get().nodes()), differences));
+        }
+        if (volume.onNodeDisk() || drivers.recordedLocalNodes(volume).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "volume " + name + " has local data on " + formatNames(hostnames(drivers.recordedLocalNodes(volume)))
+                        + ", which its tasks do not follow and backups do not cover; remove its driver and driver_opts to use"
+                        + " that data, or give it up with `stackctl volume forget " + name + "`");
+    }
+
+    private SortedSet<String> servicesMounting(MountSpec.Volume volume) {
+        return draft.planned.stream()
+                .map(PlannedService::spec)
+                .filter(spec ->
+                        namedVolumes(spec).anyMatch(other -> other.name().equals(volume.name())))
+                .map(ServiceSpec::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private SortedSet<String> hostnames(SortedSet<NodeId> nodes) {
+        return nodes.stream()
+                .map(node -> PlacementCheck.nodeName(after.nodes().get(node)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     /** A volume in the compose files, and the services that use it. */
     private record DeclaredVolume(MountSpec.Volume volume, SortedSet<String> services) {}
 
@@ -93,7 +140,12 @@ final class VolumeWarnings {
             var use = Optional.ofNullable(declared.get(name)).orElseThrow();
             var nodes = new TreeSet<String>();
             var differences = new TreeSet<String>();
+            var withOtherLabels = new TreeSet<NodeId>();
             tasks.forEach((node, created) -> {
+                if (created.definition().described()
+                        && !userLabels(created.definition()).equals(userLabels(use.volume()))) {
+                    withOtherLabels.add(node);
+                }
                 var changedOptions = use.volume()
                         .effectiveDriver()
                         .differences(created.definition().effectiveDriver());
@@ -105,8 +157,19 @@ final class VolumeWarnings {
             if (!nodes.isEmpty()) {
                 texts.add(conflictWarning(name, use.services(), nodes, differences));
             }
+            if (!withOtherLabels.isEmpty()) {
+                texts.add("volume " + name + " keeps its original labels on " + formatNames(hostnames(withOtherLabels))
+                        + ", because Docker does not update existing volumes");
+            }
         });
         return texts;
+    }
+
+    /** Omits the labels that stackctl sets, which take effect through the spec. */
+    private static SortedMap<String, String> userLabels(MountSpec.Volume volume) {
+        var labels = new TreeMap<>(volume.labels());
+        labels.keySet().removeIf(key -> key.startsWith("io.stackctl.") || key.startsWith("com.docker."));
+        return labels;
     }
 
     private static String conflictWarning(
