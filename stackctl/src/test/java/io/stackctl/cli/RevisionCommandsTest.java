@@ -132,7 +132,9 @@ class RevisionCommandsTest {
                         "\"tasks_replaced\": 6",
                         "\"action\": \"new-version\"",
                         "\"removed\": true");
-        assertThat(diff("-o", "markdown").out()).contains("```diff", "! service web", "- service cron");
+        assertThat(diff("-o", "markdown").out())
+                .contains("```diff", "! service web", "- service cron", "new version; used by web")
+                .doesNotContain("3f2a", "91bc");
     }
 
     @Test

@@ -19,6 +19,8 @@ final class FreeTextFields {
             "healthcheck.test",
             "labels",
             "deploy.labels",
+            // A config's version is a plain hash, against which a password in its content could be guessed.
+            "configs",
             "logging.options",
             "driver_opts");
 

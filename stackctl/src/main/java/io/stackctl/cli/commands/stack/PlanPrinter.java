@@ -29,10 +29,12 @@ public final class PlanPrinter {
     private final List<String> notes;
     private final List<String> lines = new ArrayList<>();
 
+    private final boolean showValues;
     private final UnaryOperator<FieldChange> redaction;
 
-    private PlanPrinter(Preview preview, List<String> notes, UnaryOperator<FieldChange> redaction) {
-        this.redaction = redaction;
+    private PlanPrinter(Preview preview, List<String> notes, boolean showValues) {
+        this.showValues = showValues;
+        this.redaction = showValues ? UnaryOperator.identity() : FreeTextFields::hide;
         this.plan = preview.plan();
         this.uncheckedServices = preview.uncheckedServices();
         this.notes = Stream.concat(preview.warnings().stream().map("! "::concat), notes.stream())
@@ -41,7 +43,7 @@ public final class PlanPrinter {
 
     /** {@code notes} are messages about the compose files, printed with the other warnings. */
     public static String text(Preview preview, List<String> notes) {
-        return new PlanPrinter(preview, notes, UnaryOperator.identity())
+        return new PlanPrinter(preview, notes, true)
                 .print(DataLossText.section(preview.plan().dataLoss())).stream()
                         .map(TerminalText::singleLine)
                         .collect(Collectors.joining("\n", "", "\n"));
@@ -52,7 +54,7 @@ public final class PlanPrinter {
      * free-text field changed but not its content.
      */
     static String markdown(Preview preview, List<String> notes, boolean showValues) {
-        var lines = new PlanPrinter(preview, notes, showValues ? UnaryOperator.identity() : FreeTextFields::hide)
+        var lines = new PlanPrinter(preview, notes, showValues)
                 .print(List.of()).stream()
                         .map(line -> line.startsWith("~") ? "!" + line.substring(1) : line)
                         .toList();
@@ -108,7 +110,7 @@ public final class PlanPrinter {
                 addObject(
                         "~",
                         subject,
-                        "new version " + after + " (was " + before + ")"
+                        "new version" + (showValues ? " " + after + " (was " + before + ")" : "")
                                 + (usedBy.isEmpty() ? "" : "; used by " + String.join(", ", usedBy)));
                 files.forEach(file -> lines.add("    " + line(file)));
             }
