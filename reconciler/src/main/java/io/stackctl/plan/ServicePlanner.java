@@ -61,8 +61,9 @@ final class ServicePlanner {
 
     /** The secrets and configs of {@code requested} must already be pinned to versions. */
     void compare(Service live, ServiceSpec running, ServiceSpec requested) {
-        var wanted = AnonymousVolumePlanner.forChangedService(
+        var withVolumes = AnonymousVolumePlanner.forChangedService(
                 draft, live, running, VolumeDrivers.keepExisting(draft.state(), requested));
+        var wanted = withoutRespelling(running, withVolumes);
         if (!ModeText.of(running.mode()).equals(ModeText.of(wanted.mode()))) {
             draft.refusals.add(
                     new Refusal.ModeChange(live.name(), ModeText.of(running.mode()), ModeText.of(wanted.mode())));
@@ -83,6 +84,17 @@ final class ServicePlanner {
         } else {
             draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         }
+    }
+
+    /**
+     * A deploy of an equivalent spec leaves the service as it is. An update of a single service stores the spec without
+     * replacing tasks, because Engine API clients expect to read back what they wrote.
+     */
+    private ServiceSpec withoutRespelling(ServiceSpec running, ServiceSpec wanted) {
+        boolean respelled = draft.isStackPlan()
+                && !Images.equalIgnoringPlatforms(running, wanted)
+                && Images.equalIgnoringPlatforms(running.normalized(), wanted.normalized());
+        return respelled ? running : wanted;
     }
 
     private void resume(Service live, ServiceSpec running, ServiceSpec wanted) {

@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,8 @@ public record SpecDiff(List<FieldChange> fields) {
     }
 
     public static SpecDiff between(ServiceSpec before, ServiceSpec after) {
-        return between(ServiceFields.of(before), ServiceFields.of(after));
+        var diff = between(ServiceFields.of(before.normalized()), ServiceFields.of(after.normalized()));
+        return after.replacementCause(before).map(diff::withCause).orElse(diff);
     }
 
     public static SpecDiff between(NetworkSpec before, NetworkSpec after) {
@@ -39,6 +41,23 @@ public record SpecDiff(List<FieldChange> fields) {
         for (var path : paths) {
             change(path, before.all(), after.all()).ifPresent(changes::add);
         }
+        return new SpecDiff(changes);
+    }
+
+    /** Ensures that a field accounts for the replacement of tasks, even if its old and new values print alike. */
+    private SpecDiff withCause(String path) {
+        if (fields.stream().anyMatch(FieldChange::replacesTasks)) {
+            return this;
+        }
+        var hidden = Optional.of(FieldChange.HIDDEN);
+        var cause = fields.stream()
+                .filter(field -> field.path().equals(path))
+                .findFirst()
+                .orElseGet(() -> new FieldChange(path, hidden, hidden, true, true));
+        var changes = new ArrayList<>(fields);
+        changes.remove(cause);
+        changes.add(new FieldChange(path, cause.before(), cause.after(), cause.hidden(), true));
+        changes.sort(Comparator.comparing(FieldChange::path));
         return new SpecDiff(changes);
     }
 

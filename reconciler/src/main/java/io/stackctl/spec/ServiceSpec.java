@@ -145,28 +145,36 @@ public record ServiceSpec(
      * stackctl implements those in the managers and the nodes' load balancers, so they change in place.
      */
     public boolean keepsTasksOf(ServiceSpec other) {
-        // Most updates change the image, which a record's equals method compares last.
-        return container.image().equals(other.container.image())
-                && container.equals(other.container)
-                && resources.equals(other.resources)
-                && networks.equals(other.networks)
-                && hostPorts().equals(other.hostPorts())
-                && pace.lease().equals(other.pace.lease())
-                && forceUpdate == other.forceUpdate
-                && Math.max(AnonymousVolumes.FIRST_GENERATION, AnonymousVolumes.generation(this))
-                        == Math.max(AnonymousVolumes.FIRST_GENERATION, AnonymousVolumes.generation(other));
+        return replacementCause(other).isEmpty();
+    }
+
+    /** The name of the first setting that prevents keeping the other spec's tasks; empty if they can be kept. */
+    @SuppressWarnings("ReferenceEquality") // A shortcut: most tasks have the very spec of their service.
+    public Optional<String> replacementCause(ServiceSpec other) {
+        if (this == other) {
+            return Optional.empty();
+        }
+        for (var setting : TaskSetting.ALL) {
+            if (setting.differs(this, other)) {
+                return Optional.of(setting.name());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the form in which specs are compared: without empty values, and sorted where order has no meaning. */
+    public ServiceSpec normalized() {
+        return ServiceSpecCopy.of(this)
+                .container(NormalForm.container(container))
+                .networks(NormalForm.networks(networks))
+                .ports(NormalForm.ports(ports))
+                .placement(NormalForm.placement(placement))
+                .build();
     }
 
     /** The effective update order. A lease forces stop-first, because two tasks of a slot must never overlap. */
     public Rollout.Order order(Rollout rollout) {
         return pace.lease().isPresent() ? Rollout.Order.STOP_FIRST : rollout.order();
-    }
-
-    /** The host-mode ports, which the containers publish themselves. */
-    private List<PortSpec> hostPorts() {
-        return ports.stream()
-                .filter(port -> port.mode() == PortSpec.PublishMode.HOST)
-                .toList();
     }
 
     public ServiceSpec withLabels(SortedMap<String, String> others) {

@@ -43,7 +43,10 @@ class SpecFieldsCoverageTest {
                 continue;
             }
             boolean replaces = diff.fields().stream().anyMatch(FieldChange::replacesTasks);
-            if (diff.isEmpty() || replaces == other.keepsTasksOf(base)) {
+            // The diff can fall back to a general name, but every component must have a field of its own.
+            boolean described =
+                    !ServiceFields.of(base).all().equals(ServiceFields.of(other).all());
+            if (!described || diff.isEmpty() || replaces == other.keepsTasksOf(base)) {
                 silent.add(variant.path() + " " + diff);
             }
         }
@@ -55,7 +58,19 @@ class SpecFieldsCoverageTest {
     /** Returns every variant of the value with exactly one leaf component changed. */
     private static List<Variant> variants(Object value, String path) throws ReflectiveOperationException {
         var variants = new ArrayList<Variant>();
-        if (!value.getClass().isRecord() || value instanceof ContentVersion || value instanceof Ipv4Address) {
+        if (value instanceof List<?> list) {
+            for (var inner : variants(list.getFirst(), path)) {
+                variants.add(new Variant(inner.path(), List.of(inner.value())));
+            }
+        } else if (value instanceof Optional<?> optional) {
+            for (var inner : variants(optional.orElseThrow(), path)) {
+                variants.add(new Variant(inner.path(), Optional.of(inner.value())));
+            }
+        }
+        if (!value.getClass().isRecord()
+                || value instanceof Constraint
+                || value instanceof ContentVersion
+                || value instanceof Ipv4Address) {
             return variants;
         }
         var components = value.getClass().getRecordComponents();
@@ -63,8 +78,8 @@ class SpecFieldsCoverageTest {
             var at = path + "." + components[i].getName();
             var old = components[i].getAccessor().invoke(value);
             var below = variants(old, at);
-            if (below.isEmpty()) {
-                below = List.of(new Variant(at, value(components[i].getGenericType(), 1)));
+            if (below.isEmpty() || !old.getClass().isRecord()) {
+                below.add(new Variant(at, value(components[i].getGenericType(), 1)));
             }
             for (var variant : below) {
                 variants.add(new Variant(variant.path(), with(value, components, i, variant.value())));

@@ -1,0 +1,163 @@
+package io.stackctl.spec;
+
+import static java.util.Comparator.comparing;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Maps equivalent settings to one value, for comparison only. Sorting is stable, so entries that override each other
+ * keep their order. Networks, DNS servers, search domains, hooks and placement preferences are ordered by priority, and
+ * are not sorted.
+ */
+final class NormalForm {
+    private static final Healthcheck IMAGE_HEALTHCHECK = new Healthcheck(
+            List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    private static final Comparator<PortSpec> PORT_ORDER = Comparator.comparingInt(PortSpec::target)
+            .thenComparing(PortSpec::protocol)
+            .thenComparing(PortSpec::mode)
+            .thenComparingInt(port -> port.published().orElse(0))
+            .thenComparing(port -> port.hostAddress().orElse(""));
+
+    private NormalForm() {}
+
+    static ContainerSpec container(ContainerSpec container) {
+        return new ContainerSpec(
+                container.image(),
+                command(container.command()),
+                naming(container.naming()),
+                container.labels(),
+                mounts(container.mounts()),
+                files(container.secrets()),
+                files(container.configs()),
+                healthcheck(container.healthcheck()),
+                nonEmpty(container.stopSignal()),
+                container.stopGrace(),
+                privileges(container.privileges()),
+                access(container.access()),
+                logDriver(container.logDriver()),
+                container.pull());
+    }
+
+    static Command command(Command command) {
+        return new Command(
+                command.entrypoint(),
+                command.arguments(),
+                environment(command.environment()),
+                nonEmpty(command.workingDirectory()),
+                nonEmpty(command.user()),
+                unordered(command.groups()),
+                command.tty(),
+                command.openStdin(),
+                command.init(),
+                command.hooks());
+    }
+
+    static List<String> environment(List<String> variables) {
+        return sorted(variables, comparing(variable -> before('=', variable)));
+    }
+
+    private static Naming naming(Naming naming) {
+        return new Naming(
+                nonEmpty(naming.hostname()),
+                nonEmpty(naming.domain()),
+                sorted(naming.hosts(), comparing(host -> host.name().toLowerCase(Locale.ROOT))),
+                naming.servers(),
+                naming.search(),
+                options(naming.options()));
+    }
+
+    /** The engine mounts parents before their children, whatever the order of the request. */
+    static List<MountSpec> mounts(List<MountSpec> mounts) {
+        return sorted(mounts, comparing(MountSpec::target));
+    }
+
+    private static List<FileReference> files(List<FileReference> files) {
+        return sorted(files, comparing(FileReference::target));
+    }
+
+    private static Optional<Healthcheck> healthcheck(Optional<Healthcheck> healthcheck) {
+        return healthcheck.filter(check -> !check.equals(IMAGE_HEALTHCHECK));
+    }
+
+    private static Optional<LogDriver> logDriver(Optional<LogDriver> logDriver) {
+        return logDriver.filter(
+                driver -> !driver.name().isEmpty() || !driver.options().isEmpty());
+    }
+
+    private static Privileges privileges(Privileges privileges) {
+        return new Privileges(
+                unordered(privileges.capabilitiesAdded()),
+                unordered(privileges.capabilitiesDropped()),
+                privileges.sysctls(),
+                sorted(privileges.ulimits(), comparing(Privileges.Ulimit::name)),
+                privileges.readOnlyRoot(),
+                privileges.privileged(),
+                options(privileges.securityOptions()),
+                privileges.oomScoreAdjustment(),
+                nonEmpty(privileges.isolation()));
+    }
+
+    private static NodeAccess access(NodeAccess access) {
+        var namespaces = access.namespaces();
+        return new NodeAccess(
+                sorted(access.devices(), comparing(NodeAccess.Device::target)),
+                unordered(access.deviceRules()),
+                access.sharedMemoryBytes(),
+                new NodeAccess.Namespaces(
+                        nonEmpty(namespaces.process()),
+                        nonEmpty(namespaces.ipc()),
+                        nonEmpty(namespaces.user()),
+                        nonEmpty(namespaces.cgroup()),
+                        nonEmpty(namespaces.uts())),
+                nonEmpty(access.cgroupParent()),
+                nonEmpty(access.runtime()),
+                access.deviceRequests(),
+                access.swappiness());
+    }
+
+    static List<NetworkAttachment> networks(List<NetworkAttachment> networks) {
+        return networks.stream()
+                .map(network -> new NetworkAttachment(
+                        network.network(), unordered(network.aliases()), network.driverOptions(), network.address()))
+                .toList();
+    }
+
+    static List<PortSpec> ports(List<PortSpec> ports) {
+        return sorted(ports, PORT_ORDER);
+    }
+
+    static Placement placement(Placement placement) {
+        return new Placement(
+                sorted(placement.constraints(), comparing(Constraint::toString)),
+                placement.preferences(),
+                placement.maxReplicasPerNode(),
+                placement.platforms(),
+                placement.imagePlatforms());
+    }
+
+    private static Optional<String> nonEmpty(Optional<String> text) {
+        return text.filter(value -> !value.isEmpty());
+    }
+
+    /** Sorts options such as {@code ndots:2} and {@code seccomp=unconfined} by name. */
+    private static List<String> options(List<String> options) {
+        return sorted(options, comparing(option -> before(':', before('=', option))));
+    }
+
+    private static String before(char separator, String text) {
+        int end = text.indexOf(separator);
+        return end < 0 ? text : text.substring(0, end);
+    }
+
+    private static List<String> unordered(List<String> items) {
+        return items.size() < 2 ? items : items.stream().sorted().distinct().toList();
+    }
+
+    private static <T> List<T> sorted(List<T> items, Comparator<T> order) {
+        return items.size() < 2 ? items : items.stream().sorted(order).toList();
+    }
+}

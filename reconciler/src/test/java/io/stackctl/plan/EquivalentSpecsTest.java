@@ -1,0 +1,90 @@
+package io.stackctl.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Healthcheck;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Naming;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.copy.ContainerSpecCopy;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests which differences in spelling and order replace tasks, and that the diff names exactly those. */
+class EquivalentSpecsTest {
+    private static final ServiceSpec WEB = Specs.service("demo_web");
+
+    @Test
+    void theOrderOfMountsIsNoChange() {
+        assertEquivalent(mounts("/a", "/b"), mounts("/b", "/a"));
+    }
+
+    @Test
+    void onlyTheAddressesOfOneExtraHostAreOrdered() {
+        var db = new Naming.Host("db", "192.0.2.1");
+        var hosts = List.of(db, new Naming.Host("cache", "192.0.2.2"));
+        var addresses = List.of(db, new Naming.Host("db", "192.0.2.2"));
+        assertEquivalent(naming(hosts, List.of()), naming(hosts.reversed(), List.of()));
+        assertReplaces(naming(addresses, List.of()), naming(addresses.reversed(), List.of()), "extra_hosts db");
+    }
+
+    @Test
+    void dnsServersAreOrdered() {
+        var servers = List.of("192.0.2.1", "192.0.2.2");
+        assertReplaces(naming(List.of(), servers), naming(List.of(), servers.reversed()), "dns");
+    }
+
+    @Test
+    void anEmptyHealthcheckIsNoChange() {
+        var empty = new Healthcheck(
+                List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        assertEquivalent(WEB, WEB.withContainer(WEB.container().withHealthcheck(empty)));
+    }
+
+    @Test
+    void differentValuesThatPrintAlikeAreNamed() {
+        assertReplaces(Specs.environment(WEB, "A="), Specs.environment(WEB, "A=\"\""), "environment");
+    }
+
+    @Test
+    void renewedAnonymousVolumesAreNamed() {
+        assertReplaces(
+                Specs.labels(WEB, AnonymousVolumes.LABEL, "1"),
+                Specs.labels(WEB, AnonymousVolumes.LABEL, "2"),
+                "deploy.labels " + AnonymousVolumes.LABEL);
+    }
+
+    private static void assertEquivalent(ServiceSpec before, ServiceSpec after) {
+        assertThat(after.keepsTasksOf(before)).isTrue();
+        assertThat(SpecDiff.between(before, after).fields()).isEmpty();
+
+        var deploys = new Deploys("node-a");
+        deploys.deploy(Specs.stack("demo", before));
+        deploys.settle();
+        assertThat(deploys.deploy(Specs.stack("demo", after)).isEmpty()).isTrue();
+    }
+
+    private static void assertReplaces(ServiceSpec before, ServiceSpec after, String path) {
+        assertThat(after.keepsTasksOf(before)).isFalse();
+        assertThat(SpecDiff.between(before, after).fields())
+                .allMatch(FieldChange::replacesTasks)
+                .extracting(FieldChange::path)
+                .containsExactly(path);
+    }
+
+    private static ServiceSpec mounts(String... targets) {
+        return WEB.withContainer(WEB.container()
+                .withMounts(Stream.of(targets)
+                        .<MountSpec>map(target -> new MountSpec.Tmpfs(target, false, 0, Optional.empty()))
+                        .toList()));
+    }
+
+    private static ServiceSpec naming(List<Naming.Host> hosts, List<String> servers) {
+        var naming = new Naming(Optional.empty(), Optional.empty(), hosts, servers, List.of(), List.of());
+        return WEB.withContainer(
+                ContainerSpecCopy.of(WEB.container()).naming(naming).build());
+    }
+}
