@@ -30,6 +30,8 @@ module io.stackctl.reconciler {
     exports io.stackctl.view;
     exports io.stackctl.option to
             io.stackctl.compose;
+    exports io.stackctl.plan.rules to
+            io.stackctl.compose;
     exports io.stackctl.spec.backup to
             io.stackctl.compose;
     exports io.stackctl.spec.project to

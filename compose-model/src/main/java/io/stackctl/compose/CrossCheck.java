@@ -7,11 +7,11 @@ import io.stackctl.compose.model.Network;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.plan.rules.TemplateRules;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Subnet;
 import io.stackctl.spec.Subnet;
-import io.stackctl.template.GoTemplate;
 import io.stackctl.yaml.Span;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -164,14 +164,10 @@ final class CrossCheck {
     private void checkContent(String kind, FileObject object, Span span, byte[] content, int limit) {
         checkSize(kind, object, span, content.length, limit);
         if (reading != Reading.DOCKER_STACK && object.templateDriver().isPresent()) {
-            GoTemplate.mistakeInFile(new String(content, StandardCharsets.UTF_8))
-                    .ifPresent(error -> diagnostics.add(Diagnostic.at(
-                                    span,
-                                    Code.INVALID_VALUE,
-                                    kind + " `" + object.key() + "` is not a valid template: line " + error.line()
-                                            + ": "
-                                            + (kind.equals("secret") ? error.reasonOfSecret() : error.reason()))
-                            .withLabel("fix the template, or remove `template_driver`")));
+            TemplateRules.checkContent(new String(content, StandardCharsets.UTF_8), kind.equals("secret"))
+                    .ifPresent(problem -> diagnostics.add(
+                            Diagnostic.at(span, Code.INVALID_VALUE, kind + " `" + object.key() + "` " + problem)
+                                    .withLabel("fix the template, or remove `template_driver`")));
         }
     }
 

@@ -88,6 +88,7 @@ public final class StackConverter {
             stack = StandbyLeases.apply(stack);
             StandbyCheck.check(stack, file, diagnostics);
             LimitCheck.check(stack, file, diagnostics);
+            TemplateCheck.check(stack, file, diagnostics);
         }
         if (diagnostics.hasErrors()) {
             return new Converted(Optional.empty(), List.of(), List.of(), diagnostics.toDiagnostics());

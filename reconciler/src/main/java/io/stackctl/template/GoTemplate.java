@@ -40,13 +40,42 @@ public final class GoTemplate {
 
     /** Returns the parse error if the text is not a valid config or secret template. */
     public static Optional<TemplateException> mistakeInFile(String text) {
+        return mistakeInFile(text, Value.nothing());
+    }
+
+    /**
+     * Also reports a field that the template always reads and {@code data} lacks. Map keys are not checked, because they
+     * depend on the service that uses the file.
+     */
+    public static Optional<TemplateException> mistakeInFile(String text, Value data) {
         var functions = new LinkedHashMap<String, TemplateFunction>();
         FILE_FUNCTIONS.forEach(name -> functions.put(name, _ -> Value.nothing()));
         try {
-            var _ = parse(text, functions);
-            return Optional.empty();
+            return parse(text, functions).missingField(data);
         } catch (TemplateException error) {
             return Optional.of(error);
+        }
+    }
+
+    private Optional<TemplateException> missingField(Value data) {
+        for (var field : RequiredFields.of(nodes)) {
+            try {
+                var _ = Evaluator.run(List.of(new Node.Action(field)), functions, data);
+            } catch (TemplateException error) {
+                return Optional.of(error.atLine(field.line()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Checks the fields and map keys that every execution reads, without calling any function.
+     *
+     * @throws TemplateException if {@code data} lacks one of them
+     */
+    public void requireFields(Value data) {
+        for (var field : RequiredFields.of(nodes)) {
+            var _ = Evaluator.runStrictly(List.of(new Node.Action(field)), functions, data, new ExecutionBudget(0));
         }
     }
 

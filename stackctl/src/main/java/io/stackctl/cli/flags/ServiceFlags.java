@@ -83,8 +83,7 @@ public final class ServiceFlags {
         if (hasRolloutFlags && edited.mode().job()) {
             throw new FlagException("update and rollback configuration is not supported for jobs");
         }
-        SpecCheck.checkLimits(edited, spec);
-        SpecCheck.check(edited);
+        SpecCheck.check(edited, spec);
         return edited;
     }
 

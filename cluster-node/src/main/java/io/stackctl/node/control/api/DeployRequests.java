@@ -15,6 +15,7 @@ import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.rules.TemplateRules;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.ContentVersion;
@@ -30,6 +31,7 @@ import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.StackCodec;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.NamedContentMessage;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -179,15 +181,26 @@ final class DeployRequests {
         return byName;
     }
 
-    private SecretSpec secret(Map<String, ByteString> contentsByName, SecretSpec secret) {
+    private SecretSpec secret(Map<String, ByteString> contentsByName, SecretSpec secret) throws DecodeException {
         var content = contentsByName.get(secret.name());
         if (content == null) {
             return secret;
         }
         var bytes = content.toByteArray();
+        checkTemplate(ObjectKind.SECRET, secret.name(), secret.templating(), bytes);
         var version = vault.secretVersion(secret.name(), bytes).templated(secret.templating());
         contents.put(new Contents.Key(ObjectKind.SECRET, secret.name(), version), vault.seal(secret.name(), bytes));
         return new SecretSpec(secret.name(), secret.labels(), Optional.of(version), secret.templating());
+    }
+
+    private static void checkTemplate(ObjectKind kind, String name, Optional<String> driver, byte[] content)
+            throws DecodeException {
+        var problem = driver.filter(ContentVersion.GOLANG::equals)
+                .flatMap(_ -> TemplateRules.checkContent(
+                        new String(content, StandardCharsets.UTF_8), kind == ObjectKind.SECRET));
+        if (problem.isPresent()) {
+            throw new DecodeException(kind.text() + " " + name + " " + problem.get());
+        }
     }
 
     private static ContentVersion version(ConfigSpec config, byte[] content) throws DecodeException {
@@ -208,6 +221,7 @@ final class DeployRequests {
             return config;
         }
         var bytes = content.toByteArray();
+        checkTemplate(ObjectKind.CONFIG, config.name(), config.templating(), bytes);
         var version = version(config, bytes);
         contents.put(new Contents.Key(ObjectKind.CONFIG, config.name(), version), Bytes.of(bytes));
         return new ConfigSpec(config.name(), config.labels(), Optional.of(version), config.templating());

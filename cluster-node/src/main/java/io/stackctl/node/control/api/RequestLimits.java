@@ -3,6 +3,7 @@ package io.stackctl.node.control.api;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.plan.TaskCounts;
+import io.stackctl.plan.rules.SpecRules;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -18,8 +19,8 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * Applies {@link SpecLimits} and {@link StandbyConflicts} to the requests of the gRPC API and the Docker Engine API, before a registry, a node or
- * the control loop works on them.
+ * Applies {@link SpecLimits}, {@link SpecRules} and {@link StandbyConflicts} to the requests of the gRPC API and the
+ * Docker Engine API, before a registry, a node or the control loop works on them.
  */
 final class RequestLimits {
     private RequestLimits() {}
@@ -38,7 +39,13 @@ final class RequestLimits {
             }
         }
         for (var spec : requested) {
-            throwIfViolated(SpecLimits.check(spec, Optional.ofNullable(existing.get(spec.name()))));
+            var current = Optional.ofNullable(existing.get(spec.name()));
+            throwIfViolated(SpecLimits.check(spec, current));
+            var problems = SpecRules.check(spec, current);
+            if (!problems.isEmpty()) {
+                throw new DecodeException(
+                        "service " + spec.name() + ": " + problems.getFirst().text());
+            }
         }
         checkStandbys(requested, existing.values(), state);
         checkTotal("replicas", SpecLimits.CLUSTER_REPLICAS, spec -> replicas(spec, state), existing, requested);

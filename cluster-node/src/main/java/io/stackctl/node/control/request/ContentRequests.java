@@ -11,9 +11,11 @@ import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.ContentPlans;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanContext;
+import io.stackctl.plan.rules.TemplateRules;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.ServiceSpec;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +101,11 @@ public final class ContentRequests {
                         RequestError.Kind.INVALID,
                         kind.text() + " data must be larger than 0 and less than " + limit + " bytes"));
             }
-            return Optional.empty();
+            return templating
+                    .flatMap(_ -> TemplateRules.checkContent(
+                            new String(content.toArray(), StandardCharsets.UTF_8), kind == ObjectKind.SECRET))
+                    .map(problem ->
+                            RequestError.of(RequestError.Kind.INVALID, kind.text() + " " + name + " " + problem));
         }
     }
 
