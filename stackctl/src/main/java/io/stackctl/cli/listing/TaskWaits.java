@@ -2,6 +2,7 @@ package io.stackctl.cli.listing;
 
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +15,14 @@ public final class TaskWaits {
     private static final Duration MIN_REPORTED_WAIT = Duration.ofSeconds(10);
 
     private TaskWaits() {}
+
+    /** A prepared task beside one that still serves has not passed the replacement gate. */
+    private static Optional<String> heldBack(Task task, List<Task> serviceTasks) {
+        return serviceTasks.stream()
+                .filter(other -> other.slot().equals(task.slot()) && other.serving() instanceof Serving.In)
+                .findFirst()
+                .map(old -> "waiting for the other replicas to be up before task " + old.id() + " is stopped");
+    }
 
     /** {@code serviceTasks} are the tasks of the same service. */
     public static Optional<String> reason(Task task, List<Task> serviceTasks, Instant now) {
@@ -32,7 +41,8 @@ public final class TaskWaits {
                     .filter(other -> other.slot().equals(task.slot()) && other.alive() && !other.occupiesSlot())
                     .findFirst()
                     .map(old -> "waiting for task " + old.id() + " to stop"
-                            + old.status().error().map(error -> ": " + error).orElse(""));
+                            + old.status().error().map(error -> ": " + error).orElse(""))
+                    .or(() -> heldBack(task, serviceTasks));
         }
         if (now.isBefore(task.status().at().plus(MIN_REPORTED_WAIT))) {
             return Optional.empty();
