@@ -37,7 +37,11 @@ final class NetworkPlanner {
                         .stream());
         var ipv6 = draft.spec().networks().stream()
                 .flatMap(requested -> Ipv6Check.warning(draft.state(), requested).stream());
-        return Stream.concat(encryption, ipv6).toList();
+        var unpruned = Owners.networks(draft.state())
+                .filter(network -> draft.owns(network.stack()) && !draft.networks.contains(network.id()))
+                .flatMap(network -> StandaloneContainerCheck.check(draft.state(), network).stream())
+                .map(refusal -> "cannot prune " + refusal.message());
+        return Stream.concat(Stream.concat(encryption, ipv6), unpruned).toList();
     }
 
     /** The additional warnings for the networks that the plan creates. */

@@ -9,6 +9,7 @@ import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.NetworkSpec;
+import io.stackctl.spec.StackSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -128,5 +129,19 @@ public final class NetworkPlans {
         }
         var known = Owners.networks(state).map(Network::name);
         return new Refusal.Unknown(new Subject(ObjectKind.NETWORK, nameOrId), Nearest.to(nameOrId, known));
+    }
+
+    /** Whether standalone containers prevent removing the network. */
+    public static boolean hasStandaloneContainers(ClusterState state, Network network) {
+        return StandaloneContainerCheck.check(state, network).isPresent();
+    }
+
+    /** Whether the stack declares the network with settings that cannot be changed in place. */
+    public static boolean isRecreatedBy(ClusterState state, Network live, StackSpec stack) {
+        return stack.networks().stream()
+                .filter(requested -> requested.name().equals(live.name()))
+                .map(requested -> Ipv6Check.effectiveSpec(state, requested))
+                .flatMap(wanted -> SpecDiff.between(live.spec(), wanted).fields().stream())
+                .anyMatch(FieldChange::replacesTasks);
     }
 }

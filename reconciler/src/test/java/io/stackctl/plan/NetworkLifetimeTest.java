@@ -143,6 +143,9 @@ class NetworkLifetimeTest {
         deploys.change(new Change.PutNetwork(NetworkPlans.newNetwork(BACK, Optional.of(owner), deploys.context())));
         attachContainer(Node.State.READY);
         assertThat(Pruning.removals(deploys.state(), Deploys.NOW)).isEmpty();
+        assertThat(deploys.deploy(Specs.stack("demo", Specs.service("demo_web")))
+                        .warnings())
+                .anyMatch(warning -> warning.startsWith("cannot prune") && warning.contains(CONTAINER));
 
         deploys.change(new Change.PutNode(Deploys.node("node-a")));
         assertThat(Pruning.removals(deploys.state(), Deploys.NOW)).hasSize(1);

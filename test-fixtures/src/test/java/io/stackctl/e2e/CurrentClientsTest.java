@@ -225,9 +225,7 @@ class CurrentClientsTest {
             assertThat(node.docker("compose ps -aq")).isEmpty();
         }
         manager.docker("service rm api");
-        await(
-                "the nodes report that the containers are gone",
-                () -> manager.attempt("network rm shared").code() == 0);
+        manager.docker("network rm shared");
     }
 
     @Test

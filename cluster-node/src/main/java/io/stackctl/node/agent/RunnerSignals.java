@@ -33,6 +33,11 @@ final class RunnerSignals implements EngineWatch.Listener {
     }
 
     @Override
+    public boolean belongsToTask(String container) {
+        return runners.get().stream().anyMatch(runner -> runner.container().hasId(container));
+    }
+
+    @Override
     public void disconnected(String container) {
         signal(runner -> runner.container().hasId(container));
     }

@@ -33,6 +33,8 @@ public final class EngineWatch implements AutoCloseable {
     public interface Listener {
         void taskChanged(String task);
 
+        boolean belongsToTask(String container);
+
         /** The container with this ID, which may or may not belong to a task, left a network. */
         void disconnected(String container);
 
@@ -119,7 +121,12 @@ public final class EngineWatch implements AutoCloseable {
         switch (event) {
             case EngineEvent.Terminating(var container) -> listener.terminating(container);
             case EngineEvent.OfImage _ -> listener.imagesChanged();
-            case EngineEvent.Disconnected(var container) -> listener.disconnected(container);
+            case EngineEvent.Disconnected(var container) -> {
+                listener.disconnected(container);
+                if (!listener.belongsToTask(container)) {
+                    onChange.run();
+                }
+            }
             case EngineEvent.NetworkRemoved(var name) -> {
                 if (context.networks().recordRemoval(name)) {
                     listener.networksChanged();

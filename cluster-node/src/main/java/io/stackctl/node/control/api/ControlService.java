@@ -189,6 +189,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     @Override
     public void removeStacks(RemoveStacksRequest message, StreamObserver<RemoveStacksReply> observer) {
         Replies.respond(observer, () -> {
+            new DetachmentWait(publisher).beforeRemovingStacks(message.getNamesList());
             var request = new StackRequests.Remove(
                     new RequestId(message.getRequestId()), message.getNamesList(), message.getDryRun());
             try (var _ =

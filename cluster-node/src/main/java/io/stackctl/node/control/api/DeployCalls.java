@@ -44,6 +44,7 @@ final class DeployCalls {
     DeployReply deploy(DeployRequest message) throws StatusException, DecodeException, InterruptedException {
         var decoded = DeployRequests.read(message, publisher.state(), digests);
         var stack = decoded.request().stack();
+        new DetachmentWait(publisher).beforeDeploying(stack);
         var portWarnings = message.getInheritsPorts()
                 ? List.<String>of()
                 : ports.check(decoded.request().id(), stack.services());
@@ -67,6 +68,7 @@ final class DeployCalls {
 
     PlanMessage preview(DeployRequest message) throws StatusException, DecodeException, InterruptedException {
         var stack = SpecCodec.fromMessage(message.getStack());
+        new DetachmentWait(publisher).beforeDeploying(stack);
         volumes.requireExternalVolumes(stack.services());
         var discovered = volumes.find(stack.services());
         var state = publisher.state();

@@ -48,6 +48,7 @@ final class NetworkCalls {
     }
 
     RemoveContentsReply remove(RemoveContentsRequest message) throws StatusException, InterruptedException {
+        new DetachmentWait(publisher).beforeRemovingNetworks(message.getNamesOrIdsList());
         var request = new NetworkRequests.Remove(
                 new RequestId(message.getRequestId()),
                 message.getNamesOrIdsList(),

@@ -11,6 +11,7 @@ import io.stackctl.spec.limits.SpecLimits;
 import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.spec.standby.rules.StandbyConflicts;
 import io.stackctl.wire.DecodeException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,9 @@ import java.util.function.ToLongFunction;
  * Docker Engine API, before a registry, a node or the control loop works on them.
  */
 final class RequestLimits {
+    /** How long the removal of a network waits for nodes to report that its standalone containers are gone. */
+    static final Duration DETACHMENT_TIMEOUT = Duration.ofSeconds(5);
+
     private RequestLimits() {}
 
     static void check(StackSpec stack, ClusterState state) throws DecodeException {

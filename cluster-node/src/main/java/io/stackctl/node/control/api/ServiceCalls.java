@@ -80,6 +80,7 @@ final class ServiceCalls {
     }
 
     RemoveContentsReply remove(RemoveContentsRequest message) throws StatusException, InterruptedException {
+        new DetachmentWait(publisher).beforeRemovingServices(message.getNamesOrIdsList(), message.getPartOfStack());
         var request = new ServiceRequests.Remove(new RequestId(message.getRequestId()), message.getNamesOrIdsList());
         return ServiceMessages.reply(parts.remove(request, message.getPartOfStack()));
     }
