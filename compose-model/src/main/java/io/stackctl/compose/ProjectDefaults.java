@@ -30,13 +30,15 @@ final class ProjectDefaults {
 
     /**
      * Defaults the restart condition to {@code none}, because Compose does not restart a container unless the file sets
-     * a restart policy. Jobs and scheduled services keep their own defaults.
+     * a restart policy. Jobs and scheduled services keep their own defaults. So does an exported project, which has the
+     * lifecycle label and omits the default policy of a stack.
      */
     private static Yaml.Mapping restart(Yaml.Key name, Yaml.Mapping service) {
         ValueReader reader = ValueReader.of(service);
         ValueReader deploy = reader.section("deploy");
         boolean runsToCompletion = deploy.text("mode").orElse("").endsWith("-job") || reader.has(ScheduleExtension.KEY);
-        String restart = reader.text("restart").orElse(runsToCompletion ? "" : "no");
+        boolean exported = deploy.section("labels").has(ProjectLifecycle.LABEL);
+        String restart = reader.text("restart").orElse(runsToCompletion || exported ? "" : "no");
         return deploy.has("restart_policy") || !restart.equals("no")
                 ? service
                 : Trees.put(

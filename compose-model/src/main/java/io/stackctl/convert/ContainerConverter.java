@@ -20,6 +20,7 @@ import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.Naming;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.Privileges;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ final class ContainerConverter {
     ContainerSpec convert(Service service) {
         var spec = new ContainerSpec(
                 image(service),
-                command(service.command(), service.hooks()),
+                command(service.command(), service.hooks(), hasLiteralBraces(service)),
                 naming(service),
                 scope.labels(service.labels()),
                 mounts.convert(service),
@@ -73,11 +74,15 @@ final class ContainerConverter {
                 .orElseThrow(() -> new IllegalStateException("a service without an image passed the check"));
     }
 
-    private io.stackctl.spec.Command command(Command command, Hooks hooks) {
+    /** Only an exported project has the lifecycle label in its file, and its braces are already escaped. */
+    private boolean hasLiteralBraces(Service service) {
+        return reading == Reading.PROJECT && !service.deploy().labels().containsKey(ProjectLifecycle.LABEL);
+    }
+
+    private static io.stackctl.spec.Command command(Command command, Hooks hooks, boolean literalBraces) {
         List<String> environment = command.environment().entrySet().stream()
                 .map(variable -> variable.getValue()
-                        .map(value -> variable.getKey() + "="
-                                + (reading == Reading.PROJECT ? LiteralBraces.escape(value) : value))
+                        .map(value -> variable.getKey() + "=" + (literalBraces ? LiteralBraces.escape(value) : value))
                         .orElse(variable.getKey()))
                 .sorted()
                 .toList();

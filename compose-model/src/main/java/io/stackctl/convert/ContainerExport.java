@@ -24,17 +24,21 @@ final class ContainerExport {
     private final ObjectNode body;
     private final ContainerSpec spec;
     private final ShortNames names;
+    private final VolumeExport volumes;
     private final Consumer<String> warn;
 
-    private ContainerExport(ObjectNode body, ContainerSpec spec, ShortNames names, Consumer<String> warn) {
+    private ContainerExport(
+            ObjectNode body, ContainerSpec spec, ShortNames names, VolumeExport volumes, Consumer<String> warn) {
         this.body = body;
         this.spec = spec;
         this.names = names;
+        this.volumes = volumes;
         this.warn = warn;
     }
 
-    static void add(ObjectNode body, ServiceSpec service, ShortNames names, Consumer<String> warn) {
-        var export = new ContainerExport(body, service.container(), names, warn);
+    static void add(
+            ObjectNode body, ServiceSpec service, ShortNames names, VolumeExport volumes, Consumer<String> warn) {
+        var export = new ContainerExport(body, service.container(), names, volumes, warn);
         body.put("image", image(service));
         export.command();
         export.naming(service.container().naming());
@@ -146,7 +150,8 @@ final class ContainerExport {
         putDistinct("dns", naming.servers());
         putDistinct("dns_search", naming.search());
         if (!naming.options().isEmpty()) {
-            warn.accept("DNS options are omitted because a docker stack file cannot express them");
+            putDistinct("dns_opt", naming.options());
+            warn.accept("docker stack rejects the key `dns_opt`");
         }
     }
 
@@ -192,8 +197,8 @@ final class ContainerExport {
                 bind.propagation()
                         .ifPresent(propagation -> entry.putObject("bind").put("propagation", propagation));
                 if (bind.createSource()) {
-                    warn.accept("the option to create " + bind.source()
-                            + " is omitted because a docker stack file cannot express it");
+                    entry.withObjectProperty("bind").put("create_host_path", true);
+                    warn.accept("docker stack ignores the key `create_host_path` of mount " + bind.target());
                 }
             }
             case MountSpec.Volume volume -> {
@@ -203,6 +208,11 @@ final class ContainerExport {
                     var options = entry.putObject("volume");
                     JsonFields.flag(options, "nocopy", volume.noCopy());
                     volume.subpath().ifPresent(subpath -> options.put("subpath", subpath));
+                }
+                var labels = volumes.mountLabels(volume);
+                if (!labels.isEmpty()) {
+                    JsonFields.pairs(entry.withObjectProperty("volume"), "labels", labels);
+                    warn.accept("docker stack ignores the key `labels` of mount " + volume.target());
                 }
             }
             case MountSpec.Tmpfs tmpfs -> {

@@ -1,6 +1,7 @@
 package io.stackctl.convert;
 
 import io.stackctl.compose.GoDurations;
+import io.stackctl.compose.PlatformName;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.NetworkAttachment;
@@ -29,19 +30,20 @@ final class ServiceExport {
         this.key = names.keyFor("services", spec.name());
     }
 
-    static ObjectNode of(ServiceSpec spec, ShortNames names, List<String> warnings) {
+    static ObjectNode of(ServiceSpec spec, ShortNames names, VolumeExport volumes, List<String> warnings) {
         var export = new ServiceExport(spec, names, warnings);
-        ContainerExport.add(export.body, spec, names, text -> warnings.add("service " + export.key + ": " + text));
+        ContainerExport.add(
+                export.body, spec, names, volumes, text -> warnings.add("service " + export.key + ": " + text));
         export.networks();
         export.ports();
         export.extensions();
         spec.dependencies().ifPresent(export::dependencies);
         export.pull();
+        export.platform();
         var deploy = DeployExport.of(spec, new StackScope(names.stack()));
         if (!deploy.isEmpty()) {
             export.body.set("deploy", deploy);
         }
-        export.warnOfOmissions();
         return export.body;
     }
 
@@ -169,9 +171,19 @@ final class ServiceExport {
                                 }));
     }
 
-    private void warnOfOmissions() {
-        if (!spec.placement().platforms().isEmpty()) {
-            warn("its platform constraints are omitted");
+    private void platform() {
+        var platforms = spec.placement().platforms();
+        if (platforms.isEmpty()) {
+            return;
         }
+        var first = platforms.getFirst();
+        var separator = first.os().isEmpty() || first.architecture().isEmpty() ? "" : "/";
+        var name = first.os() + separator + first.architecture();
+        if (!PlatformName.parse(name).stream().toList().equals(platforms)) {
+            warn("its platform constraints are omitted");
+            return;
+        }
+        body.put("platform", name);
+        warn("docker stack rejects the key `platform`");
     }
 }

@@ -2,8 +2,6 @@ package io.stackctl.convert;
 
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.Defaults;
-import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Namespace;
 import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -45,6 +43,7 @@ public final class StackExport {
     private final StackSpec stack;
     private final StackScope scope;
     private final ShortNames names;
+    private final VolumeExport volumes;
     private final List<String> warnings = new ArrayList<>();
     private final ObjectNode root = JsonNodeFactory.instance.objectNode();
 
@@ -52,6 +51,7 @@ public final class StackExport {
         this.stack = stack;
         this.scope = new StackScope(stack.name());
         this.names = new ShortNames(stack);
+        this.volumes = new VolumeExport(stack);
     }
 
     /** Exports a stack, including the content versions of its secrets and configs. */
@@ -70,7 +70,7 @@ public final class StackExport {
                 .collect(Collectors.toSet());
         for (var service : stack.services()) {
             var name = names.keyFor("services", service.name());
-            var body = ServiceExport.of(service, names, warnings);
+            var body = ServiceExport.of(service, names, volumes, warnings);
             if (awaited.contains(name)
                     && !service.mode().job()
                     && service.restart().equals(Defaults.RESTART)) {
@@ -159,40 +159,11 @@ public final class StackExport {
     }
 
     private void volumes() {
-        var entries = JsonNodeFactory.instance.objectNode();
-        stack.services().stream()
-                .map(ServiceSpec::container)
-                .flatMap(container -> container.mounts().stream())
-                .forEach(mount -> {
-                    if (mount instanceof MountSpec.Volume volume
-                            && volume.name().isPresent()) {
-                        entries.set(
-                                names.keyFor("volumes", volume.name().get()),
-                                volume(volume, volume.name().get()));
-                    }
-                });
+        var entries = volumes.declarations(names, warnings);
         if (!entries.isEmpty()) {
             BackupExport.moveToVolumes(stack, names, root.get("services"), entries);
             root.set("volumes", entries);
         }
-    }
-
-    private ObjectNode volume(MountSpec.Volume volume, String name) {
-        var body = JsonNodeFactory.instance.objectNode();
-        if (!volume.labels().containsKey(Namespace.LABEL)) {
-            if (!volume.labels().isEmpty() || volume.driver().isPresent()) {
-                warnings.add("volume " + name
-                        + ": its labels and driver are omitted because it does not belong to the stack");
-            }
-            return body.put("external", true).put("name", name);
-        }
-        names.putName(body, name);
-        volume.driver().ifPresent(driver -> {
-            JsonFields.text(body, "driver", driver.name());
-            JsonFields.pairs(body, "driver_opts", driver.options());
-        });
-        JsonFields.pairs(body, "labels", scope.userLabels(volume.labels()));
-        return body;
     }
 
     /** Doubles dollar signs so that they are not interpolated. */

@@ -197,7 +197,7 @@ final class ContentPlanner {
     }
 
     private void keepOrPrune(ContentRow row) {
-        if (draft.skipped().usesContent(kind, row.name())) {
+        if (draft.skipped().usesContent(kind, row.name()) || isDeclaredExternal(row.name())) {
             draft.steps.add(new PlanStep.Keep(row.subject(), PlanStep.Keep.Reason.UNCHANGED));
             addToRevision(row.id());
             return;
@@ -205,7 +205,7 @@ final class ContentPlanner {
         // Compose files do not declare the configs that store uploaded bind mounts (archives), so an archive is removed
         // with the last bind mount that uses it.
         boolean unusedArchive = ArchiveConfigs.isArchive(row.version()) && !isUsedByOrphanedService(row.name());
-        if ((draft.options().prune() || unusedArchive) && !isDeclaredExternal(row.name())) {
+        if (draft.options().prune() || unusedArchive) {
             // The object itself is deleted once no task or retained revision needs it.
             draft.steps.add(new PlanStep.Remove(row.subject(), 0, PlanStep.Remove.Reason.PRUNED));
         } else {

@@ -83,13 +83,11 @@ class SpecFieldCoverageTest {
 
     @Test
     void exportWritesEveryComponent() {
-        assertThat(unreadBy("ContainerExport", "DeployExport", "HooksExport", "ServiceExport", "StackExport"))
-                // Export warns that it omits platforms. Compose files do not set the others.
+        assertThat(unreadBy("ContainerExport", "DeployExport", "HooksExport", "ServiceExport", "VolumeExport"))
+                // Compose files do not set these.
                 .containsExactly(
                         "FileReference.version",
                         "Placement.imagePlatforms",
-                        "Platform.architecture",
-                        "Platform.os",
                         "ServiceSpec.forceUpdate",
                         "ServiceSpec.submitted");
     }

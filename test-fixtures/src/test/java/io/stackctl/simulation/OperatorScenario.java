@@ -104,7 +104,7 @@ final class OperatorScenario {
     }
 
     /** Tasks with uploaded files are placed only on nodes that read the current log format. */
-    private static Node upgraded(Node node) {
+    static Node upgraded(Node node) {
         var old = node.description();
         return node.with(
                 new Node.Description(

@@ -165,8 +165,7 @@ public final class StackInput {
 
         var spec = binds.stack().orElseThrow();
         if (reading == Reading.PROJECT && deployed.supportsSync()) {
-            spec = ProjectLifecycle.withLifecycleLabel(withPersistentAnonymousVolumes(spec));
-            spec = StandbyLeases.apply(spec);
+            spec = withProjectBehavior(spec);
         } else if (reading == Reading.PROJECT
                 && spec.services().stream()
                         .anyMatch(service ->
@@ -277,6 +276,10 @@ public final class StackInput {
                         ? service
                         : AnonymousVolumes.withGeneration(service, AnonymousVolumes.FIRST_GENERATION, List.of()))
                 .toList());
+    }
+
+    static StackSpec withProjectBehavior(StackSpec stack) {
+        return StandbyLeases.apply(ProjectLifecycle.withLifecycleLabel(withPersistentAnonymousVolumes(stack)));
     }
 
     private static int lowestManagerFormat(ClusterClient client) throws ClusterException, InterruptedException {

@@ -1,13 +1,17 @@
 package io.stackctl.node.control.api;
 
+import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.registry.UncheckedImages;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.DescribeStackRequest;
 import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +38,17 @@ public final class RequestReader {
     public static List<String> warnings(ServiceRequests.Result done) {
         return ServiceMessages.reply(done, Optional.empty(), UncheckedImages.NONE)
                 .getWarningsList();
+    }
+
+    /** The stack as {@code export} receives it. */
+    public static StackSpec describe(ClusterState state, String stack) {
+        try {
+            var reply = StackDescriptions.reply(
+                    state, DescribeStackRequest.newBuilder().setName(stack).build());
+            return decoded(() -> SpecCodec.fromMessage(reply));
+        } catch (StatusException e) {
+            throw new IllegalArgumentException("no such stack: " + stack, e);
+        }
     }
 
     private interface Decoding<T> {
