@@ -1,5 +1,7 @@
 package io.stackctl.simulation;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
@@ -17,6 +19,7 @@ import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.NetworkSpec;
@@ -242,6 +245,12 @@ final class Operator {
     private boolean update(OperatorCommand.Update update, Service live) {
         var running = world.leader.withPendingRequests().spec(live);
         var spec = running.withContainer(running.container().withImage(update.image()));
+        if (update.port() != 0 && spec.endpointMode() == EndpointMode.DNSRR) {
+            assertThatThrownBy(() -> handlers.update(live, AlteredRecords.withPort(spec, update.port()), false))
+                    .rootCause()
+                    .hasMessageContaining("dnsrr");
+            return false;
+        }
         var done = handlers.query(
                 handlers.update(live, update.port() == 0 ? spec : AlteredRecords.withPort(spec, update.port()), false));
         done.ifPresent(reply -> model(update.stack())
