@@ -48,7 +48,7 @@ final class ServicePlanner {
     }
 
     void create(ServiceSpec requested) {
-        var spec = AnonymousVolumePlanner.forNewService(draft, VolumeDrivers.keepExisting(draft.state(), requested));
+        var spec = AnonymousVolumePlanner.forNewService(draft, VolumeDrivers.keepExisting(draft, requested));
         draft.put(PlannedService.created(draft.newService(draft.newKey(), spec, transition.newRollout(spec)), spec));
         draft.steps.add(new PlanStep.Create(
                 new Subject(ObjectKind.SERVICE, spec.name()), TaskCounts.wanted(draft.state(), spec)));
@@ -62,7 +62,7 @@ final class ServicePlanner {
     /** The secrets and configs of {@code requested} must already be pinned to versions. */
     void compare(Service live, ServiceSpec running, ServiceSpec requested) {
         var withVolumes = AnonymousVolumePlanner.forChangedService(
-                draft, live, running, VolumeDrivers.keepExisting(draft.state(), requested));
+                draft, live, running, VolumeDrivers.keepExisting(draft, requested));
         var wanted = withoutRespelling(running, withVolumes);
         if (!ModeText.of(running.mode()).equals(ModeText.of(wanted.mode()))) {
             draft.refusals.add(

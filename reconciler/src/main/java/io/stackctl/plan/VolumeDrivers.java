@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.SharedStorage;
@@ -22,22 +23,24 @@ final class VolumeDrivers {
     /** A mount with the driver of the volume that exists on {@code nodes}. */
     record Existing(MountSpec.Volume mount, SortedSet<NodeId> nodes) {}
 
+    private final PlanDraft draft;
     private final ClusterState state;
     private final ServiceSpec spec;
     private final SharedStorage sharedStorage;
 
-    VolumeDrivers(ClusterState state, ServiceSpec spec) {
-        this.state = state;
+    VolumeDrivers(PlanDraft draft, ServiceSpec spec) {
+        this.draft = draft;
+        this.state = draft.state();
         this.spec = spec;
         this.sharedStorage = new SharedStorage(state);
     }
 
     /** Returns the spec with the drivers of the existing volumes that it contradicts. */
-    static ServiceSpec keepExisting(ClusterState state, ServiceSpec spec) {
+    static ServiceSpec keepExisting(PlanDraft draft, ServiceSpec spec) {
         if (dataVolumes(spec).findAny().isEmpty()) {
             return spec;
         }
-        var drivers = new VolumeDrivers(state, spec);
+        var drivers = new VolumeDrivers(draft, spec);
         List<MountSpec> mounts = spec.container().mounts().stream()
                 .map(mount -> mount instanceof MountSpec.Volume volume && declaresData(volume)
                         ? drivers.contradictedBy(volume).map(Existing::mount).orElse(volume)
@@ -64,11 +67,24 @@ final class VolumeDrivers {
         if (live.isPresent() && live.get().onNodeDisk() == wanted.onNodeDisk()) {
             return Optional.empty();
         }
+        if (live.isEmpty() && !hasOnlyLocalData(wanted)) {
+            return Optional.empty();
+        }
         Optional<Existing> existing = wanted.onNodeDisk()
                 ? live.map(shared -> new Existing(withDriver(wanted, shared.driver()), sharedNodes(shared)))
                 : Optional.of(
                         new Existing(withDriver(wanted, live.flatMap(MountSpec.Volume::driver)), localNodes(wanted)));
         return existing.filter(found -> !found.nodes().isEmpty());
+    }
+
+    /** False if the name is also shared storage, which may have newer data, or if the service cannot reach the local copies. */
+    private boolean hasOnlyLocalData(MountSpec.Volume mount) {
+        return reportingNodes(mount).isEmpty()
+                && recordedLocalNodes(mount).stream()
+                        .anyMatch(id -> state.nodes()
+                                .get(id)
+                                .map(node -> Constraints.match(spec.placement().constraints(), node))
+                                .orElse(true));
     }
 
     /** The nodes that are recorded as having the volume's data on their own disk. */
@@ -83,9 +99,11 @@ final class VolumeDrivers {
         return nodes;
     }
 
-    /** How this service declares the volume now, or else how another service does. */
+    /** How this service declares the volume now, or else how its stack does. Another stack's options may have its credentials. */
     private Optional<MountSpec.Volume> liveDeclaration(MountSpec.Volume wanted) {
-        return Stream.concat(Owners.service(state, spec.name()).stream(), Owners.services(state))
+        var siblings =
+                Owners.services(state).filter(service -> service.stack().isPresent() && draft.owns(service.stack()));
+        return Stream.concat(Owners.service(state, spec.name()).stream(), siblings)
                 .flatMap(service -> state.specs().get(service.spec()).stream())
                 .flatMap(VolumeDrivers::dataVolumes)
                 .filter(volume -> volume.name().equals(wanted.name()))

@@ -87,7 +87,7 @@ final class VolumeWarnings {
 
     private Optional<String> driverConflict(ServiceSpec spec, MountSpec.Volume volume) {
         String name = volume.name().orElseThrow();
-        var drivers = new VolumeDrivers(draft.state(), spec);
+        var drivers = new VolumeDrivers(draft, spec);
         Optional<VolumeDrivers.Existing> existing = drivers.contradictedBy(volume);
         if (existing.isPresent()) {
             var differences =

@@ -92,6 +92,28 @@ class UnappliedSettingsTest {
     }
 
     @Test
+    void anotherStackDoesNotInheritTheOptions() {
+        run(NFS);
+        var other = Specs.mounts(
+                Specs.service("other_db", "other_default"),
+                LOCAL.container().mounts().getFirst());
+        deploys.deploy(Specs.stack("other", other));
+
+        var stored =
+                deploys.state().spec(Owners.service(deploys.state(), "other_db").orElseThrow());
+        assertThat(stored.container().mounts()).isEqualTo(LOCAL.container().mounts());
+    }
+
+    @Test
+    void aLocalCopyOnAnExcludedNodeDoesNotChangeANewService() {
+        deploys.change(new Change.PutNode(Deploys.node("node-b")));
+        record(LocalVolume.Copy.CURRENT);
+        deploy(Specs.constrained(NFS, "node.hostname==node-b"));
+
+        assertThat(stored().container().mounts()).isEqualTo(NFS.container().mounts());
+    }
+
+    @Test
     void changedVolumeLabelsAreReported() {
         run(LOCAL);
         assertThat(deploy(database("", Map.of(), Map.of("team", "a"))).warnings())

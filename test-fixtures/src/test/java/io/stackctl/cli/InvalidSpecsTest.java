@@ -56,7 +56,8 @@ class InvalidSpecsTest {
 
         for (var command : List.of("validate -c %s", "diff --resolve-image never -c %s s", DEPLOY + " -c %s s")) {
             assertThat(refusal(command.formatted(file)))
-                    .contains("bad.yml:4:", "bad.yml:7:", "bad.yml:8:", "field Extension", "TOKEN")
+                    .contains("bad.yml:4:", "bad.yml:7:", "bad.yml:8:", "unknown placeholder", "TOKEN")
+                    .doesNotContain("field Extension")
                     .doesNotContain("hunter2");
         }
     }

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 public final class TemplateRules {
     private static final String REMEDY = "fix the template, or write {{\"{{\"}} for literal braces";
 
+    private static final String UNQUOTED_REASON = "invalid template syntax or unknown placeholder";
+
     private record Field(List<String> path, String name, String text) {}
 
     private TemplateRules() {}
@@ -39,9 +41,9 @@ public final class TemplateRules {
         for (var field : templates) {
             try {
                 GoTemplate.parse(field.text(), TaskPlaceholders.FUNCTIONS).requireFields(data);
-            } catch (TemplateException error) {
+            } catch (TemplateException _) {
                 // The value may be a password that happens to contain braces.
-                var message = "the template in " + field.name() + " cannot be expanded: " + error.reasonOfSecret();
+                var message = "the template in " + field.name() + " cannot be expanded: " + UNQUOTED_REASON;
                 problems.add(new SpecProblem(field.path(), message, REMEDY));
             }
         }
@@ -52,7 +54,7 @@ public final class TemplateRules {
     public static Optional<String> checkContent(String text, boolean secret) {
         return GoTemplate.mistakeInFile(text, placeholders(NewService.of("service", "image")))
                 .map(error -> "is not a valid template: line " + error.line() + ": "
-                        + (secret ? "invalid template syntax or unknown placeholder" : error.reason()));
+                        + (secret ? UNQUOTED_REASON : error.reason()));
     }
 
     private static Value placeholders(ServiceSpec spec) {

@@ -63,7 +63,11 @@ public final class ServiceRequests {
             if (!DnsName.valid(spec.name())) {
                 return invalid("name must be valid as a DNS name component");
             }
-            return planned(ServicePlans.create(state, spec, allowPending, planContext(context)), state, logins);
+            return planned(
+                    ServicePlans.create(state, spec, allowPending, planContext(context)),
+                    state,
+                    Optional.of(spec),
+                    logins);
         }
 
         @Override
@@ -104,7 +108,8 @@ public final class ServiceRequests {
             var outcome = start && live.get().stopped()
                     ? ServicePlans.updateAndStart(state, live.get(), basedOn, spec, allowPending, planContext)
                     : ServicePlans.update(state, live.get(), basedOn, spec, allowPending, planContext);
-            return planned(recordNoOp ? recordNoOpUpdate(live.get(), outcome) : outcome, state, logins);
+            return planned(
+                    recordNoOp ? recordNoOpUpdate(live.get(), outcome) : outcome, state, Optional.of(spec), logins);
         }
 
         /**
@@ -143,7 +148,10 @@ public final class ServiceRequests {
         public Planned<Result> plan(ClusterState state, Context context) {
             return Lookup.service(state, nameOrId)
                     .map(live -> planned(
-                            ServicePlans.rollback(state, live, planContext(context)), state, Immutable.emptyMap()))
+                            ServicePlans.rollback(state, live, planContext(context)),
+                            state,
+                            Optional.empty(),
+                            Immutable.emptyMap()))
                     .orElseGet(() -> unknownServiceRefusal(state, nameOrId));
         }
 
@@ -193,6 +201,7 @@ public final class ServiceRequests {
     private static Request.Planned<Result> planned(
             ServicePlans.Outcome outcome,
             ClusterState before,
+            Optional<ServiceSpec> requested,
             SortedMap<String, SortedMap<String, SealedLogin>> logins) {
         return switch (outcome) {
             case ServicePlans.Outcome.Refused(var reasons) ->
@@ -201,6 +210,7 @@ public final class ServiceRequests {
                 var warnings = new ArrayList<String>();
                 ServicePlans.warning(before, accepted).ifPresent(warnings::add);
                 ServicePlans.dataLoss(before, accepted).forEach(loss -> warnings.add(loss.message()));
+                requested.ifPresent(spec -> warnings.addAll(KeptDrivers.warnings(before, spec, accepted)));
                 warnings.addAll(StandbyRemovals.warnings(before, accepted.changes()));
                 yield new Request.Planned.Accepted<>(
                         LoginChanges.addTo(before, accepted.changes(), logins),

@@ -92,8 +92,10 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
         long identity = Mirror.lastingIdentity(directory.path());
         if (UsedVolumes.isPinnedToAnother(directory, identity)) {
             throw new IOException("the directory of volume " + name
-                    + " was replaced; give up its new contents and switch to its standby with `stackctl volume promote --force " + name
-                    + "`, or give up the standby's data and accept the new contents with `stackctl volume move --use-existing " + name + " "
+                    + " was replaced; give up its new contents and switch to its standby with `stackctl volume promote --force "
+                    + name
+                    + "`, or give up the standby's data and accept the new contents with `stackctl volume move --use-existing "
+                    + name + " "
                     + runtime.describe().hostname() + "`");
         }
         if (pass == SyncSend.Pass.CONSISTENT) {

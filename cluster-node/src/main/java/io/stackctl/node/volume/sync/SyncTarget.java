@@ -67,7 +67,8 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
         boolean replaced = offer.getAbsent() || offer.getIdentity() != kept.getIdentity();
         if (command.getSameSource() && replaced && offer.getEmpty() && !kept.getEmpty()) {
             throw new IOException("the source has lost the files of volume " + name
-                    + ", so the standby is kept; give up the writes since that copy and switch to it with `stackctl volume promote --force " + name
+                    + ", so the standby is kept; give up the writes since that copy and switch to it with `stackctl volume promote --force "
+                    + name
                     + "`, or give up its data with `stackctl volume rm --node NODE " + name + "`");
         }
     }

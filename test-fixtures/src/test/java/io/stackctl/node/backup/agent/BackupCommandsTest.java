@@ -147,7 +147,7 @@ class BackupCommandsTest {
         var other = run("-v a1:/a", "sleep 999");
         shell("docker pause " + other);
         var snapshot = backup(LIMIT, true, "a1", "b1");
-assertThat(snapshot.tags()).doesNotContain(BackupSnapshot.LIVE);
+        assertThat(snapshot.tags()).doesNotContain(BackupSnapshot.LIVE);
         assertThat(status(writer)).isEqualTo("running");
         assertThat(status(other)).isEqualTo("paused");
         restore(snapshot, "a1", "a2", true);
