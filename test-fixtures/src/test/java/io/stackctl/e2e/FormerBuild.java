@@ -18,7 +18,7 @@ final class FormerBuild {
     static final String FORMAT_9 = "34f3b21";
 
     /** The latest release, 1.1.0, which writes log format 9. */
-    static final String PREVIOUS = "34f3b21";
+    static final String PREVIOUS = FORMAT_9;
 
     private FormerBuild() {}
 
