@@ -19,9 +19,18 @@ public record SpecDiff(List<FieldChange> fields) {
         fields = List.copyOf(fields);
     }
 
+    /**
+     * Omits equivalent values, and shows the others as written. Some field replaces tasks exactly when {@link
+     * ServiceSpec#keepsTasksOf} is false.
+     */
     public static SpecDiff between(ServiceSpec before, ServiceSpec after) {
-        var diff = between(ServiceFields.of(before.normalized()), ServiceFields.of(after.normalized()));
-        return after.replacementCause(before).map(diff::withCause).orElse(diff);
+        var oldFields = ServiceFields.of(before).all();
+        var newFields = ServiceFields.of(after).all();
+        var normalized = between(ServiceFields.of(before.normalized()), ServiceFields.of(after.normalized()));
+        var diff = new SpecDiff(normalized.fields.stream()
+                .map(field -> change(field.path(), oldFields, newFields).orElse(field))
+                .toList());
+        return after.replacementCause(before).map(diff::withCause).orElseGet(diff::inPlace);
     }
 
     public static SpecDiff between(NetworkSpec before, NetworkSpec after) {
@@ -42,6 +51,12 @@ public record SpecDiff(List<FieldChange> fields) {
             change(path, before.all(), after.all()).ifPresent(changes::add);
         }
         return new SpecDiff(changes);
+    }
+
+    private SpecDiff inPlace() {
+        return new SpecDiff(fields.stream()
+                .map(field -> new FieldChange(field.path(), field.before(), field.after(), field.hidden(), false))
+                .toList());
     }
 
     /** Ensures that a field accounts for the replacement of tasks, even if its old and new values print alike. */

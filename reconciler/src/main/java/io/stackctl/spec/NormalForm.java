@@ -2,6 +2,7 @@ package io.stackctl.spec;
 
 import static java.util.Comparator.comparing;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +11,8 @@ import java.util.Optional;
 /**
  * Maps equivalent settings to one value, for comparison only. Sorting is stable, so entries that override each other
  * keep their order. Networks, DNS servers, search domains, hooks and placement preferences are ordered by priority, and
- * are not sorted.
+ * are not sorted. A default that the image or the engine's configuration can override, such as {@code SIGTERM} or
+ * {@code init: false}, differs from an absent value.
  */
 final class NormalForm {
     private static final Healthcheck IMAGE_HEALTHCHECK = new Healthcheck(
@@ -34,7 +36,7 @@ final class NormalForm {
                 files(container.secrets()),
                 files(container.configs()),
                 healthcheck(container.healthcheck()),
-                nonEmpty(container.stopSignal()),
+                nonEmpty(container.stopSignal()).map(NormalForm::signal),
                 container.stopGrace(),
                 privileges(container.privileges()),
                 access(container.access()),
@@ -80,7 +82,34 @@ final class NormalForm {
     }
 
     private static Optional<Healthcheck> healthcheck(Optional<Healthcheck> healthcheck) {
-        return healthcheck.filter(check -> !check.equals(IMAGE_HEALTHCHECK));
+        // The engine reads zero as "keep the image's value".
+        return healthcheck
+                .map(check -> new Healthcheck(
+                        check.test(),
+                        nonZero(check.interval()),
+                        nonZero(check.timeout()),
+                        nonZero(check.startPeriod()),
+                        nonZero(check.startInterval()),
+                        check.retries().filter(retries -> retries != 0)))
+                .filter(check -> !check.equals(IMAGE_HEALTHCHECK));
+    }
+
+    private static String signal(String signal) {
+        if (Character.isDigit(signal.charAt(0))) {
+            // Only numbers that are the same on every architecture.
+            return switch (signal) {
+                case "1" -> "SIGHUP";
+                case "2" -> "SIGINT";
+                case "3" -> "SIGQUIT";
+                case "6" -> "SIGABRT";
+                case "9" -> "SIGKILL";
+                case "14" -> "SIGALRM";
+                case "15" -> "SIGTERM";
+                default -> signal;
+            };
+        }
+        var name = signal.toUpperCase(Locale.ROOT);
+        return name.startsWith("SIG") ? name : "SIG" + name;
     }
 
     private static Optional<LogDriver> logDriver(Optional<LogDriver> logDriver) {
@@ -96,9 +125,27 @@ final class NormalForm {
                 sorted(privileges.ulimits(), comparing(Privileges.Ulimit::name)),
                 privileges.readOnlyRoot(),
                 privileges.privileged(),
-                options(privileges.securityOptions()),
-                privileges.oomScoreAdjustment(),
-                nonEmpty(privileges.isolation()));
+                options(privileges.securityOptions().stream()
+                        .map(NormalForm::securityOption)
+                        .toList()),
+                privileges.oomScoreAdjustment().filter(adjustment -> adjustment != 0),
+                nonEmpty(privileges.isolation()).filter(isolation -> !isolation.equals("default")));
+    }
+
+    /** The engine splits an option at its first colon if it has no equals sign. */
+    private static String securityOption(String option) {
+        if (option.equals("no-new-privileges")) {
+            return option + "=true";
+        }
+        return option.contains("=") ? option : option.replaceFirst(":", "=");
+    }
+
+    /** Agents pass only a positive process limit to the engine. */
+    static Resources resources(Resources resources) {
+        var limit = resources.limit();
+        return new Resources(
+                new Resources.Limit(limit.nanoCpus(), limit.memoryBytes(), Math.max(0, limit.pids())),
+                resources.reservation());
     }
 
     private static NodeAccess access(NodeAccess access) {
@@ -137,6 +184,10 @@ final class NormalForm {
                 placement.maxReplicasPerNode(),
                 placement.platforms(),
                 placement.imagePlatforms());
+    }
+
+    private static Optional<Duration> nonZero(Optional<Duration> duration) {
+        return duration.filter(value -> !value.isZero());
     }
 
     private static Optional<String> nonEmpty(Optional<String> text) {

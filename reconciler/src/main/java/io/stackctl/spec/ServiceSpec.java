@@ -166,6 +166,7 @@ public record ServiceSpec(
     public ServiceSpec normalized() {
         return ServiceSpecCopy.of(this)
                 .container(NormalForm.container(container))
+                .resources(NormalForm.resources(resources))
                 .networks(NormalForm.networks(networks))
                 .ports(NormalForm.ports(ports))
                 .placement(NormalForm.placement(placement))

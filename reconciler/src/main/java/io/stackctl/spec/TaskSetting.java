@@ -14,7 +14,7 @@ final class TaskSetting<T> {
             new TaskSetting<>("command", spec -> spec.container().command(), NormalForm::command),
             new TaskSetting<>("volumes", spec -> spec.container().mounts(), NormalForm::mounts),
             new TaskSetting<>("container", ServiceSpec::container, NormalForm::container),
-            exact("deploy.resources", ServiceSpec::resources),
+            new TaskSetting<>("deploy.resources", ServiceSpec::resources, NormalForm::resources),
             new TaskSetting<>("networks", ServiceSpec::networks, NormalForm::networks),
             new TaskSetting<>("ports", TaskSetting::hostPorts, NormalForm::ports),
             exact("x-lease", spec -> spec.pace().lease()),

@@ -6,8 +6,13 @@ import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Naming;
+import io.stackctl.spec.Privileges;
+import io.stackctl.spec.Resources;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.copy.ContainerSpecCopy;
+import io.stackctl.spec.copy.PrivilegesCopy;
+import io.stackctl.spec.copy.ServiceSpecCopy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,6 +60,69 @@ class EquivalentSpecsTest {
                 Specs.labels(WEB, AnonymousVolumes.LABEL, "1"),
                 Specs.labels(WEB, AnonymousVolumes.LABEL, "2"),
                 "deploy.labels " + AnonymousVolumes.LABEL);
+    }
+
+    @Test
+    void theSpellingOfASignalIsNoChange() {
+        for (var spelling : List.of("TERM", "term", "SigTerm", "15")) {
+            assertEquivalent(signal("SIGTERM"), signal(spelling));
+        }
+        assertReplaces(signal("SIGTERM"), signal("2"), "stop_signal");
+        assertReplaces(signal("SIG15"), signal("15"), "stop_signal");
+    }
+
+    @Test
+    void defaultsThatTheImageOrEngineCanOverrideAreChanges() {
+        assertReplaces(WEB, signal("SIGTERM"), "stop_signal");
+        assertReplaces(WEB, securityOption("no-new-privileges=false"), "security_opt");
+    }
+
+    @Test
+    void aChangeIsShownAsWritten() {
+        assertThat(SpecDiff.between(signal("15"), signal("quit")).fields())
+                .containsExactly(new FieldChange("stop_signal", Optional.of("15"), Optional.of("quit"), false, true));
+    }
+
+    @Test
+    void zerosInAHealthcheckAreNoChange() {
+        var zero = Optional.of(Duration.ZERO);
+        var check = new Healthcheck(List.of(), zero, zero, zero, zero, Optional.of(0));
+        assertEquivalent(WEB, WEB.withContainer(WEB.container().withHealthcheck(check)));
+    }
+
+    @Test
+    void fixedDefaultsAreNoChange() {
+        assertEquivalent(WEB, privileges(Privileges.NORMAL.withOomScoreAdjustment(0)));
+        assertEquivalent(
+                WEB,
+                privileges(PrivilegesCopy.of(Privileges.NORMAL)
+                        .isolation(Optional.of("default"))
+                        .build()));
+        var unlimited = new Resources(new Resources.Limit(0, 0, -1), Resources.NONE.reservation());
+        assertEquivalent(WEB, ServiceSpecCopy.of(WEB).resources(unlimited).build());
+    }
+
+    @Test
+    void theSpellingOfASecurityOptionIsNoChange() {
+        assertEquivalent(securityOption("seccomp:unconfined"), securityOption("seccomp=unconfined"));
+        assertEquivalent(securityOption("no-new-privileges"), securityOption("no-new-privileges:true"));
+        assertEquivalent(securityOption("label:type:a"), securityOption("label=type:a"));
+    }
+
+    private static ServiceSpec signal(String signal) {
+        return WEB.withContainer(ContainerSpecCopy.of(WEB.container())
+                .stopSignal(Optional.of(signal))
+                .build());
+    }
+
+    private static ServiceSpec securityOption(String option) {
+        return privileges(PrivilegesCopy.of(Privileges.NORMAL)
+                .securityOptions(List.of(option))
+                .build());
+    }
+
+    private static ServiceSpec privileges(Privileges privileges) {
+        return WEB.withContainer(WEB.container().withPrivileges(privileges));
     }
 
     private static void assertEquivalent(ServiceSpec before, ServiceSpec after) {

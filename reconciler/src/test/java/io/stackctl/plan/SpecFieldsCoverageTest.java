@@ -46,11 +46,19 @@ class SpecFieldsCoverageTest {
             // The diff can fall back to a general name, but every component must have a field of its own.
             boolean described =
                     !ServiceFields.of(base).all().equals(ServiceFields.of(other).all());
-            if (!described || diff.isEmpty() || replaces == other.keepsTasksOf(base)) {
+            // The diff follows the spec's verdict, which would hide a setting that the spec forgets to compare.
+            boolean declared = !replacingFields(base).equals(replacingFields(other));
+            if (!described || (declared && !replaces) || diff.isEmpty() || replaces == other.keepsTasksOf(base)) {
                 silent.add(variant.path() + " " + diff);
             }
         }
         assertThat(silent).isEmpty();
+    }
+
+    private static List<Fields.Field> replacingFields(ServiceSpec spec) {
+        return ServiceFields.of(spec).all().values().stream()
+                .filter(Fields.Field::replacesTasks)
+                .toList();
     }
 
     private record Variant(String path, Object value) {}
