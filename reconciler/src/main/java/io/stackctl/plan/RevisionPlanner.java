@@ -36,13 +36,14 @@ import java.util.stream.Stream;
  * names are still free and their references still exist.
  */
 final class RevisionPlanner {
-    private static final int MAX_LISTED_NETWORKS = 10;
+    private static final int MAX_LISTED_UNRESTORED = 10;
 
     final PlanDraft draft;
 
     private final ClusterState state;
     private final Birth rolloutStart;
     private final Instant now;
+    private final TreeSet<String> keptVolumes = new TreeSet<>();
 
     /**
      * {@code rolloutStart} is the Raft log position at which the planned rollouts begin; tasks created earlier do not
@@ -55,8 +56,9 @@ final class RevisionPlanner {
         this.now = draft.context().now();
     }
 
-    /** Rolls the service back to a stored spec, or to a new version if {@code spec} differs from the stored spec. */
-    void rollBack(Service live, SpecKey key, ServiceSpec spec, RolloutCause cause, boolean start) {
+    /** Rolls the service back to a stored spec, or to a new version if the result differs from the stored spec. */
+    void rollBack(Service live, SpecKey key, ServiceSpec wanted, RolloutCause cause, boolean start) {
+        var spec = keepDrivers(wanted);
         var running = state.spec(live);
         boolean stored = key.service().equals(live.id()) && state.spec(key).equals(spec);
         var rolledBack = live.back(stored ? key.version() : draft.nextVersion(live), rollbackProgress(spec, cause), now)
@@ -70,6 +72,14 @@ final class RevisionPlanner {
                                 Subject.of(live),
                                 SpecDiff.between(running, spec).fields(),
                                 Effects.of(state, rolledBack, running, spec)));
+    }
+
+    private ServiceSpec keepDrivers(ServiceSpec wanted) {
+        var spec = VolumeDrivers.keepExisting(draft, wanted);
+        VolumeDrivers.dataVolumes(wanted)
+                .filter(volume -> !spec.container().mounts().contains(volume))
+                .forEach(volume -> keptVolumes.add(volume.name().orElseThrow()));
+        return spec;
     }
 
     /** Leaves the spec unchanged. If {@code start} is set, starts a stopped service. */
@@ -108,7 +118,7 @@ final class RevisionPlanner {
 
     /** Recreates a removed service, with its previous registry credentials. */
     void recreate(SpecKey key, RolloutCause cause) {
-        var spec = state.spec(key);
+        var spec = keepDrivers(state.spec(key));
         var service = draft.newService(draft.newKey(), spec, rollbackProgress(spec, cause));
         draft.put(PlannedService.created(service, spec));
         copyRegistryCredentials(key.service(), service.id());
@@ -197,11 +207,14 @@ final class RevisionPlanner {
         var context = draft.context();
         long from = stack.current().map(StackRevision::number).orElse(0L);
         // An abort or automatic rollback must still end the release, so it names what it cannot restore.
-        List<String> unrestored = RecreatedNetworks.since(draft, target).stream()
-                .map(Refusal::message)
+        List<String> unrestored = Stream.concat(
+                        RecreatedNetworks.since(draft, target).stream().map(Refusal::message),
+                        keptVolumes.stream()
+                                .map(name -> "volume " + name
+                                        + " keeps its current driver and options, because its data is in that storage"))
                 .toList();
         String message = Stream.concat(
-                        Stream.of(context.message() + note), unrestored.stream().limit(MAX_LISTED_NETWORKS))
+                        Stream.of(context.message() + note), unrestored.stream().limit(MAX_LISTED_UNRESTORED))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
         var revision = new StackRevision(
@@ -225,6 +238,7 @@ final class RevisionPlanner {
         var warnings = new ArrayList<>(StandbyRemovals.warnings(state, draft.changes));
         warnings.addAll(ServiceWarnings.restoredSecrets(draft));
         warnings.addAll(unrestored);
+        KeptLabels.warning(state, target).ifPresent(warnings::add);
         return plan(from, from + 1, warnings);
     }
 

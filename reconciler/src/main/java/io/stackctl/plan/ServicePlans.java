@@ -161,12 +161,16 @@ public final class ServicePlans {
         if (edit.refusal().isPresent()) {
             return refused(edit.refusal().get());
         }
+        var recreated = RecreatedNetworks.since(draft(state, state.spec(key), live.stack(), true, context), key);
+        if (!recreated.isEmpty()) {
+            return new Outcome.Refused(recreated);
+        }
         return withRelease(planRollback(state, live, key, context), edit, context);
     }
 
     /** Why a failed update cannot roll back to the service's previous spec; empty if it can. */
     public static List<Refusal> againstRollback(ClusterState state, Service live, Instant now) {
-        var context = new PlanContext(now, () -> "unused", "", "", Optional.empty());
+        var context = automaticContext(now);
         var previous = new SpecKey(live.id(), live.previous().orElseThrow());
         var running = state.spec(live);
         boolean scaled =
@@ -179,6 +183,21 @@ public final class ServicePlans {
         return planRollback(state, live, previous, context) instanceof Outcome.Refused(var reasons)
                 ? reasons
                 : List.of();
+    }
+
+    /** The changes that roll a failed update back. {@link #againstRollback} must be empty. */
+    public static List<Change> automaticRollback(ClusterState state, Service live, Progress rollback, Instant now) {
+        var previous = new SpecKey(live.id(), live.previous().orElseThrow());
+        var stored = state.spec(previous);
+        var draft = draft(state, stored, live.stack(), true, automaticContext(now));
+        var spec = VolumeDrivers.keepExisting(draft, stored);
+        var version = spec.equals(stored) ? previous.version() : draft.nextVersion(live);
+        draft.put(PlannedService.changed(state, live, live.back(version, rollback, now), spec));
+        return List.copyOf(draft.changes);
+    }
+
+    private static PlanContext automaticContext(Instant now) {
+        return new PlanContext(now, () -> "unused", "", "", Optional.empty());
     }
 
     /** As in Docker, tasks of a single service that cannot be placed stay pending. */

@@ -91,8 +91,9 @@ public final class StackRollback {
         ClusterState state = planner.draft.state();
         if (planner.draft.changes.isEmpty() && isInEffect(state, stack, target)) {
             long current = stack.revisions().getLast().number();
-            return planner.plan(
-                    current, current, List.of(nothingToRollBack(state, stack, target))); // Creates no revision.
+            var warnings = Stream.concat(
+                    Stream.of(nothingToRollBack(state, stack, target)), KeptLabels.warning(state, target).stream());
+            return planner.plan(current, current, warnings.toList()); // Creates no revision.
         }
         return planner.planRestore(stack, target, Optional.empty());
     }

@@ -168,7 +168,7 @@ final class VolumeWarnings {
     /** Omits the labels that stackctl sets, which take effect through the spec. */
     private static SortedMap<String, String> userLabels(MountSpec.Volume volume) {
         var labels = new TreeMap<>(volume.labels());
-        labels.keySet().removeIf(key -> key.startsWith("io.stackctl.") || key.startsWith("com.docker."));
+        labels.keySet().removeIf(KeptLabels::isReserved);
         return labels;
     }
 

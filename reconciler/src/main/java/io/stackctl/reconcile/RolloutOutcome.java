@@ -63,7 +63,7 @@ final class RolloutOutcome {
         }
         var rollback = new Progress.Rolling(
                 Progress.Direction.BACK, draft.now(), draft.nextBirth(), Optional.of(rollbackCause), rolling.slots());
-        return List.of(new Change.PutService(service.back(service.previous().get(), rollback, draft.now())));
+        return ServicePlans.automaticRollback(draft.state(), service, rollback, draft.now());
     }
 
     /** Returns the changes after a dependency of a project's service failed. The service's old tasks keep running. */

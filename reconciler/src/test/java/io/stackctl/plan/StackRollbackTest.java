@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.StackRevision;
 import java.util.List;
@@ -86,6 +87,28 @@ class StackRollbackTest {
         deploy("app:2");
         assertThat(((Planned.Refused) rollback(Optional.of(7L))).reasons())
                 .containsExactly(new Refusal.UnknownRevision("demo", 7, List.of(1L, 2L)));
+    }
+
+    @Test
+    void aServiceDoesNotRollBackOntoARecreatedNetwork() {
+        deploy("app:1");
+        var detached = Specs.stack("demo", Specs.service("demo_web").withNetworks(List.of()));
+        deploys.deploy(detached);
+        deploys.settle();
+        var web = Owners.service(deploys.state(), "demo_web").orElseThrow();
+        assertThat(ServicePlans.rollback(deploys.state(), web, deploys.context()))
+                .isInstanceOf(ServicePlans.Outcome.Accepted.class);
+
+        var network = Owners.network(deploys.state(), "demo_default").orElseThrow();
+        deploys.change(new Change.PutNetwork(network.markedForRemoval()));
+        deploys.deploy(detached);
+        deploys.settle();
+
+        assertThat(ServicePlans.rollback(deploys.state(), web, deploys.context()))
+                .isInstanceOfSatisfying(
+                        ServicePlans.Outcome.Refused.class,
+                        refused -> assertThat(refused.reasons().getFirst().message())
+                                .contains("demo_default", "recreated after revision 1"));
     }
 
     @Test

@@ -114,6 +114,54 @@ class UnappliedSettingsTest {
     }
 
     @Test
+    void aStackRollbackKeepsLocalData() {
+        replaceSharedStorageWithLocalData();
+        deploys.settle();
+        assertRollbackKeeps(LOCAL, Optional.of(1L));
+    }
+
+    @Test
+    void undoingAReleaseKeepsLocalData() {
+        replaceSharedStorageWithLocalData();
+        assertRollbackKeeps(LOCAL, Optional.empty());
+    }
+
+    @Test
+    void aStackRollbackKeepsSharedStorage() {
+        deploy(LOCAL);
+        deploys.settle();
+        run(NFS);
+        assertRollbackKeeps(NFS, Optional.of(1L));
+    }
+
+    @Test
+    void aServiceRollbackKeepsLocalData() {
+        replaceSharedStorageWithLocalData();
+        deploys.settle();
+        var live = Owners.service(deploys.state(), "demo_db").orElseThrow();
+        var requested = (ServicePlans.Outcome.Accepted) ServicePlans.rollback(deploys.state(), live, deploys.context());
+        var automatic = ServicePlans.automaticRollback(
+                deploys.state(), live, requested.service().progress(), Deploys.NOW);
+
+        assertThat(automatic).isEqualTo(requested.changes());
+        deploys.apply(automatic);
+        assertThat(onlyNode()).contains(NODE);
+    }
+
+    private void replaceSharedStorageWithLocalData() {
+        run(NFS);
+        record(LocalVolume.Copy.CURRENT);
+        deploy(LOCAL);
+    }
+
+    private void assertRollbackKeeps(ServiceSpec expected, Optional<Long> to) {
+        var plan = ((Planned.Accepted) StackRollback.plan(deploys.state(), "demo", to, deploys.context())).plan();
+        deploys.apply(plan.changes());
+        assertThat(stored().container().mounts()).isEqualTo(expected.container().mounts());
+        assertThat(plan.warnings()).anyMatch(text -> text.startsWith("volume demo_data keeps its current driver"));
+    }
+
+    @Test
     void changedVolumeLabelsAreReported() {
         run(LOCAL);
         assertThat(deploy(database("", Map.of(), Map.of("team", "a"))).warnings())

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -28,8 +29,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <ol>
  *   <li>A task restarts exactly when the plan names a field that requires it.
- *   <li>After a rollback to a revision, the diff against that revision's file is empty, apart from the labels of
- *       networks, secrets and configs.
+ *   <li>After a rollback to a revision, the diff against that revision's file is empty, or the rollback names
+ *       what it cannot restore.
  *   <li>The diff against an export is empty.
  * </ol>
  *
@@ -124,7 +125,13 @@ class SettingLawsTest {
             return;
         }
         if (setting.has(Trait.LABELS)) {
-            assertThat(rollback).isInstanceOf(Planned.Accepted.class);
+            var unrestored = ComposeCluster.accepted(cluster.diff(request(first.toString(), kind))).steps().stream()
+                    .filter(step -> !step.onlyRestarts() && !(step instanceof PlanStep.Keep))
+                    .map(step -> step.subject().kind().name().toLowerCase(Locale.ROOT) + " "
+                            + step.subject().name())
+                    .toList();
+            assertThat(String.join("; ", ComposeCluster.accepted(rollback).warnings()))
+                    .contains(unrestored);
             assertUnchanged("labels after rollback", cluster.diff(request(second.toString(), kind)));
             return;
         }

@@ -9,6 +9,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SealedLogin;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
@@ -150,7 +151,7 @@ public final class ServiceRequests {
                     .map(live -> planned(
                             ServicePlans.rollback(state, live, planContext(context)),
                             state,
-                            Optional.empty(),
+                            live.previous().flatMap(version -> state.specs().get(new SpecKey(live.id(), version))),
                             Immutable.emptyMap()))
                     .orElseGet(() -> unknownServiceRefusal(state, nameOrId));
         }
