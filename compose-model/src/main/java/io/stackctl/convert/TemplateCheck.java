@@ -5,6 +5,7 @@ import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.plan.rules.SpecProblem;
+import io.stackctl.plan.rules.SpecRules;
 import io.stackctl.plan.rules.TemplateRules;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.yaml.Yaml;
@@ -17,12 +18,12 @@ final class TemplateCheck {
 
     static void check(StackSpec stack, ComposeFile file, Diagnostics.Collector diagnostics) {
         for (var spec : stack.services()) {
+            Code code = SpecRules.startsTasks(spec) ? Code.INVALID_VALUE : Code.IGNORED_KEY;
             for (SpecProblem problem : TemplateRules.check(spec)) {
                 String name = spec.name().substring(stack.name().length() + 1);
                 Yaml service = YamlPath.of("services", name).find(file.tree()).orElse(file.tree());
-                diagnostics.add(
-                        Diagnostic.at(closest(service, problem.path()).span(), Code.INVALID_VALUE, problem.message())
-                                .withLabel(problem.remedy()));
+                diagnostics.add(Diagnostic.at(closest(service, problem.path()).span(), code, problem.message())
+                        .withLabel(problem.remedy()));
             }
         }
     }

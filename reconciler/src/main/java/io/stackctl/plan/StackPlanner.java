@@ -183,6 +183,7 @@ public final class StackPlanner {
         var warnings = new ArrayList<>(NetworkPlanner.recurringWarnings(draft));
         warnings.addAll(VolumeWarnings.of(draft, after));
         warnings.addAll(ServiceWarnings.unservedPorts(draft));
+        warnings.addAll(HostAddressWarnings.of(draft));
         warnings.addAll(PlacementWarnings.of(draft, after));
         warnings.addAll(ColocationCheck.warnings(draft, after));
         warnings.addAll(VolumeSharing.warnings(draft, placement.volumes()));

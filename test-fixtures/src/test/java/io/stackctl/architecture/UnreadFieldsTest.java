@@ -20,11 +20,12 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that every field that a user can set is read by code that acts on it, and is not silently ignored. */
 class UnreadFieldsTest {
-    /** Packages that only copy, transport, compare or display a spec, with their subpackages. */
+    /** Packages that only copy, transport, compare, validate or display a spec, with their subpackages. */
     private static final List<String> CARRIERS = List.of(
             "io.stackctl.spec",
             "io.stackctl.inspect",
             "io.stackctl.policy",
+            "io.stackctl.plan.rules",
             "io.stackctl.wire",
             "io.stackctl.convert",
             "io.stackctl.node.engineapi",

@@ -7,10 +7,13 @@ import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.engineapi.calls.ControlChanges;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Rollout;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -107,6 +110,49 @@ class InvalidSpecsTest {
                 false,
                 plain.init());
         assertApiRefuses(web.withContainer(web.container().withCommand(command)), "variable A cannot be expanded");
+    }
+
+    @Test
+    void theManagerRefusesMountsThatNoNodeAccepts() {
+        for (var target : List.of("data", "", "/", "/a/..")) {
+            assertApiRefuses(mounting(bind("/srv", target)), "invalid mount target");
+        }
+        assertApiRefuses(mounting(bind("srv", "/data")), "invalid bind mount source");
+        assertApiRefuses(mounting(bind("/a", "/data"), bind("/b", "/data/")), "duplicate mount point: /data");
+    }
+
+    @Test
+    void theManagerRefusesStartFirstWithALease() {
+        var startFirst =
+                new Rollout(1, Duration.ZERO, Duration.ZERO, 0, Rollout.OnFailure.PAUSE, Rollout.Order.START_FIRST);
+        assertApiRefuses(
+                SpecBuilder.service("web")
+                        .lease(Duration.ofSeconds(30))
+                        .update(startFirst)
+                        .build(),
+                "must be stop-first");
+    }
+
+    @Test
+    void aBadTemplateIsOnlyAWarningWithoutReplicas() throws Exception {
+        var file = Files.writeString(directory.resolve("idle.yml"), """
+                services:
+                  web: {image: "app:1", hostname: "{{.Node.Name}}", deploy: {replicas: 0}}
+                """);
+        for (int deploy = 0; deploy < 2; deploy++) {
+            var run = ProcessRun.of(cluster, (DEPLOY + " -c " + file + " s").split(" "));
+            assertThat(run.code()).as(run.err()).isZero();
+            assertThat(run.err()).contains("idle.yml:2", "cannot be expanded");
+        }
+    }
+
+    private static MountSpec bind(String source, String target) {
+        return new MountSpec.Bind(source, target, false, Optional.empty(), false);
+    }
+
+    private static ServiceSpec mounting(MountSpec... mounts) {
+        var web = SpecBuilder.service("web").build();
+        return web.withContainer(web.container().withMounts(List.of(mounts)));
     }
 
     private void assertApiRefuses(ServiceSpec spec, String message) {

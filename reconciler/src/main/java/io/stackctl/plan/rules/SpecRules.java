@@ -1,10 +1,13 @@
 package io.stackctl.plan.rules;
 
+import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.standby.StandbyPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,12 +22,25 @@ public final class SpecRules {
     public static List<SpecProblem> check(ServiceSpec requested, Optional<ServiceSpec> current) {
         var existing = new TreeSet<String>();
         current.ifPresent(spec -> problems(spec).forEach(problem -> existing.add(problem.message())));
-        return problems(requested).stream()
+        var problems = startsTasks(requested) ? problems(requested) : serviceProblems(requested);
+        return problems.stream()
                 .filter(problem -> !existing.contains(problem.message()))
                 .toList();
     }
 
+    /** Templates and mounts fail only when a task starts, so they are no reason to refuse a service that starts none. */
+    public static boolean startsTasks(ServiceSpec spec) {
+        return !RunTemplates.hasNoReplicas(spec) || RunTemplates.isTemplate(spec);
+    }
+
     private static List<SpecProblem> problems(ServiceSpec spec) {
+        var problems = new ArrayList<>(serviceProblems(spec));
+        problems.addAll(TemplateRules.check(spec));
+        problems.addAll(MountPathRules.check(spec));
+        return problems;
+    }
+
+    private static List<SpecProblem> serviceProblems(ServiceSpec spec) {
         var problems = new ArrayList<>(ports(spec));
         problems.addAll(targets("secret", spec.container().secrets()));
         problems.addAll(targets("config", spec.container().configs()));
@@ -32,8 +48,19 @@ public final class SpecRules {
             problems.add(new SpecProblem(
                     List.of("x-schedule"), "a scheduled service must be a job", "use the mode replicated-job"));
         }
-        problems.addAll(TemplateRules.check(spec));
+        // StandbyConflicts reports the lease of a standby, which has another remedy.
+        if (spec.pace().lease().isPresent() && startsFirst(spec) && !StandbyPolicy.isDeclaredIn(spec.labels())) {
+            problems.add(new SpecProblem(
+                    List.of("x-lease"),
+                    "the service has a lease (x-lease), so its order must be stop-first: start-first would run two tasks of a slot at the same time",
+                    "change the order of updates and rollbacks, or remove the lease"));
+        }
         return problems;
+    }
+
+    private static boolean startsFirst(ServiceSpec spec) {
+        return spec.update().order() == Rollout.Order.START_FIRST
+                || spec.rollback().order() == Rollout.Order.START_FIRST;
     }
 
     private static List<SpecProblem> ports(ServiceSpec spec) {

@@ -1,7 +1,6 @@
 package io.stackctl.cli.flags;
 
 import io.stackctl.plan.rules.SpecRules;
-import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.limits.SpecLimits;
 import java.util.Optional;
@@ -18,17 +17,6 @@ final class SpecCheck {
         var problems = SpecRules.check(edited, Optional.of(before));
         if (!problems.isEmpty()) {
             throw new FlagException(problems.getFirst().text());
-        }
-        checkLease(edited);
-    }
-
-    private static void checkLease(ServiceSpec spec) throws FlagException {
-        boolean startFirst = spec.update().order() == Rollout.Order.START_FIRST
-                || spec.rollback().order() == Rollout.Order.START_FIRST;
-        if (startFirst && spec.pace().lease().isPresent()) {
-            throw new FlagException(
-                    "the service has a lease (x-lease), so its order must be stop-first: start-first would run "
-                            + "two tasks of a slot at the same time");
         }
     }
 }
