@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("exclusive")
 class ClusterConditionsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final String STANDBY = "this manager is on standby because the disk";
+    private static final String STANDBY = "this manager is unavailable because the disk";
 
     @Test
     void fullDisksAndAClosedPortAreReportedAvoidedAndRecoveredFrom() {

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 record ManagerStandby(Path dataDirectory) {
     /** The error for requests that need a manager. */
     String explanation() {
-        return "this manager is on standby because the disk that holds " + dataDirectory
+        return "this manager is unavailable because the disk that holds " + dataDirectory
                 + " is full; free space on that disk, and the manager resumes automatically";
     }
 

@@ -76,7 +76,7 @@ public final class ClusterRequests {
                             wireguardPort.orElse(state.settings().chosenWireguardPort())))
                     .or(() -> volumeFailover
                             .filter(failover -> !failover && !state.settings().locatesVolumes())
-                            .map(_ -> "volume failover cannot be turned off until all managers are upgraded"))
+                            .map(_ -> "--volume-failover cannot be turned off until all managers are upgraded"))
                     .or(() -> Optional.of(
                                     "log rotation and image cleanup cannot be turned on until all managers are upgraded")
                             .filter(_ -> (logRotation.orElse(false) || imageCleanup.orElse(false))

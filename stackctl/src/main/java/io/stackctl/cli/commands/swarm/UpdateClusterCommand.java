@@ -67,7 +67,7 @@ public final class UpdateClusterCommand implements Callable<Integer> {
             fallbackValue = "true",
             paramLabel = "true|false",
             description = "When a node is lost or drained, start its tasks elsewhere with empty volumes (true), "
-                    + "or let them wait for their data (false)")
+                    + "or let them wait for their data (false). Unrelated to the failover of standbys")
     private Optional<Boolean> volumeFailover = Optional.empty();
 
     @Option(
