@@ -34,12 +34,12 @@ final class DockerConfig {
 
     /**
      * Reads config.json from {@code DOCKER_CONFIG} or the home directory. The result is empty if the file does not
-     * exist.
+     * exist or, as in Docker, is blank or {@code null}.
      */
     static DockerConfig of(Map<String, String> environment) throws CommandException {
         String home = environment.getOrDefault("HOME", System.getProperty("user.home", "/root"));
-        String directory = environment.getOrDefault("DOCKER_CONFIG", home + "/.docker");
-        Path path = Path.of(directory, "config.json");
+        String directory = environment.getOrDefault("DOCKER_CONFIG", "");
+        Path path = Path.of(directory.isEmpty() ? home + "/.docker" : directory, "config.json");
         if (!Files.exists(path)) {
             return new DockerConfig(Optional.empty());
         }
@@ -49,8 +49,19 @@ final class DockerConfig {
         } catch (IOException failure) {
             throw CommandException.error("cannot read " + path + ": " + FileErrors.reason(failure));
         }
-        return new DockerConfig(Optional.of(
-                json(bytes).orElseThrow(() -> CommandException.error("cannot read " + path + ": not a JSON object"))));
+        // JSON allows tabs around the object, but YAML does not.
+        String text = new String(bytes, StandardCharsets.UTF_8)
+                .replaceFirst("^\uFEFF", "")
+                .strip();
+        if (text.isEmpty() || text.equals("null")) {
+            return new DockerConfig(Optional.empty());
+        }
+        var root = json(bytes).or(() -> json(text.getBytes(StandardCharsets.UTF_8)));
+        if (root.isEmpty()) {
+            throw CommandException.error(
+                    "cannot read " + path + ": not a JSON object; correct the file, or delete it and run docker login");
+        }
+        return new DockerConfig(root);
     }
 
     /** Reads the environment variable. The result is empty if it is not set. */

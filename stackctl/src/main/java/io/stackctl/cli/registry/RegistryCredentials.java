@@ -22,12 +22,11 @@ public final class RegistryCredentials {
         var hosts = new TreeSet<String>();
         images.forEach(image -> hosts.add(ImageRegistry.of(image)));
         var environmentConfig = DockerConfig.ofVariable(context);
-        var fileConfig = DockerConfig.of(context.environment());
         var byHost = new TreeMap<String, String>();
         for (String host : hosts) {
             String server = host.equals(ImageRegistry.HUB) ? HUB : host;
             var credentials = find(context, environmentConfig, server);
-            (credentials.isPresent() ? credentials : find(context, fileConfig, server))
+            (credentials.isPresent() ? credentials : find(context, DockerConfig.of(context.environment()), server))
                     .ifPresent(found -> byHost.put(host, found.encoded(server)));
         }
         if (byHost.isEmpty() && !hosts.isEmpty()) {

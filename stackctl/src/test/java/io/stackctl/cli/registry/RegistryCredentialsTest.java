@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests reading registry credentials from Docker's config.json and from the credential helpers that it names. */
 class RegistryCredentialsTest {
@@ -139,6 +141,42 @@ class RegistryCredentialsTest {
         assertThatThrownBy(() -> logins(APP))
                 .isInstanceOf(CommandException.class)
                 .hasMessageContaining("docker-credential-absent");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                " \t\r\n",
+                "\uFEFF",
+                "\uFEFF{}\r\n",
+                "\t{}\n\t",
+                "null\n",
+                "{\"auths\":null,\"credsStore\":null,\"credHelpers\":null}",
+                "{\"auths\":{\"private.example:5000\":null}}",
+                "{\"auths\":{\"private.example:5000\":{\"auth\":null}}}"
+            })
+    void aFileWithoutSettingsHasNoCredentials(String content) throws Exception {
+        config(content);
+        assertThat(logins(APP)).isEmpty();
+    }
+
+    @Test
+    void aDamagedFileDoesNotMatterIfTheVariableHasTheCredentials() throws Exception {
+        config("{");
+        variables.put(
+                "DOCKER_AUTH_CONFIG",
+                "{\"auths\": {\"private.example:5000\": {\"auth\": \"" + base64("ci:pw") + "\"}}}");
+        assertThat(logins(APP)).containsOnlyKeys("private.example:5000");
+    }
+
+    @Test
+    void anEmptyDirectoryVariableSelectsTheHomeDirectory() throws Exception {
+        Files.writeString(
+                Files.createDirectory(directory.resolve(".docker")).resolve("config.json"),
+                "{\"credsStore\": \"home\"}");
+        var config = DockerConfig.of(Map.of("HOME", directory.toString(), "DOCKER_CONFIG", ""));
+        assertThat(config.helper("private.example:5000")).contains("home");
     }
 
     @Test
