@@ -8,13 +8,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Lets the Docker CLI use the shared connection. Docker has no setting for ssh's options, so it gets a wrapper. */
+/** Lets the Docker CLI use the shared connection and the session overrides. Docker has no setting for ssh's options, so it gets a wrapper. */
 public final class DockerSsh {
     /** Docker also runs ssh for builders and Git contexts on other hosts, which must not use this connection. */
     private static final String WRAPPER = """
             #!/bin/sh
             PATH=$STACKCTL_SSH_PATH
-            login() { ssh -G "$@" </dev/null 2>/dev/null | grep -E '^(user|hostname|port|proxyjump|proxycommand) '; }
+            login() { ssh -G $STACKCTL_SSH_OPTIONS "$@" </dev/null 2>/dev/null | grep -E '^(user|hostname|port|proxyjump|proxycommand) '; }
             [ "$(login "$@")" = "$(login -- "$STACKCTL_SSH_HOST")" ] || exec ssh "$@"
             exec ssh $STACKCTL_SSH_OPTIONS "$@"
             """;
@@ -29,11 +29,15 @@ public final class DockerSsh {
             return environment;
         }
         var login = SshLogin.of(address, environment);
-        if (!login.isShared() || !install(login.file(".bin"))) {
+        if (!login.isShared() && login.sessionOverrides().isEmpty()) {
+            return environment;
+        }
+        var directory = SocketDirectory.find(environment).map(sockets -> sockets.resolve("bin"));
+        if (directory.isEmpty() || !install(directory.get())) {
             return environment;
         }
         var changed = new HashMap<>(environment);
-        changed.put("PATH", login.file(".bin") + ":" + path);
+        changed.put("PATH", directory.get() + ":" + path);
         changed.put("STACKCTL_SSH_PATH", path);
         changed.put("STACKCTL_SSH_HOST", address.toString());
         changed.put("STACKCTL_SSH_OPTIONS", String.join(" ", login.options()));

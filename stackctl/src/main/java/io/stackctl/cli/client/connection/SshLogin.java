@@ -21,6 +21,16 @@ import java.util.zip.CRC32;
 public final class SshLogin {
     private static final String SHARING_VARIABLE = "STACKCTL_SSH_SHARING";
 
+    /** Settings for interactive logins that break a command or its streams, with the values that turn them off. */
+    private static final List<Map.Entry<String, String>> PLAIN_SESSION = List.of(
+            Map.entry("remotecommand", "none"),
+            Map.entry("requesttty", "auto"),
+            Map.entry("sessiontype", "default"),
+            Map.entry("stdinnull", "no"),
+            Map.entry("forkafterauthentication", "no"),
+            Map.entry("permitlocalcommand", "no"),
+            Map.entry("exitonforwardfailure", "no"));
+
     private final String program;
     private final HostAddress.Ssh address;
     private final SshRun configuration;
@@ -117,6 +127,18 @@ public final class SshLogin {
                     "-oControlPersist=" + Limits.SSH_IDLE_TIMEOUT.toSeconds(),
                     // The master must not occupy the ports that the user forwards in interactive sessions.
                     "-oClearAllForwardings=yes"));
+        }
+        options.addAll(sessionOverrides());
+        return options;
+    }
+
+    /** Overrides only what ssh has reported, because an older ssh refuses options that it does not know. */
+    List<String> sessionOverrides() {
+        var options = new ArrayList<String>();
+        for (var plain : PLAIN_SESSION) {
+            if (!configuration.value(plain.getKey()).orElse(plain.getValue()).equals(plain.getValue())) {
+                options.add("-o" + plain.getKey() + "=" + plain.getValue());
+            }
         }
         return options;
     }
