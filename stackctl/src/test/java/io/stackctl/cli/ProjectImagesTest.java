@@ -141,7 +141,13 @@ class ProjectImagesTest {
     @Test
     void aCopyDoesNotReplaceARegistryThatIsBusy() throws IOException {
         addPlatform("amd64");
-        for (var reason : List.of("toomanyrequests: slow down", "the engine did not respond in time", "i/o timeout")) {
+        for (var reason : List.of(
+                "toomanyrequests: slow down",
+                "the engine did not respond in time",
+                "i/o timeout",
+                "no response within 60 s",
+                "retry-after: 1.2ms, allowed: 44000/minute",
+                "Data limit exceeded")) {
             lookupFails(reason);
 
             assertThat(run("diff", PRIVATE).err()).contains("stackctl image push private/web:1");

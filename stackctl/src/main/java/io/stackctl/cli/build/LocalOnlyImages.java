@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 final class LocalOnlyImages {
     /** Failures that say nothing about whether the registry has the image. */
     private static final Pattern TEMPORARY_FAILURE = Pattern.compile(
-            "(?i)toomanyrequests|too many requests|rate limit|\\btimeout\\b|timed out"
+            "(?i)toomanyrequests|too many requests|rate limit|(?:rate|limit) exceeded|retry-after: |no response"
+                    + "|\\btimeout\\b|timed out"
                     + "|deadline exceeded|not respond|interrupted|internal server error|bad gateway|service unavailable");
 
     private final NodePlatforms nodes;

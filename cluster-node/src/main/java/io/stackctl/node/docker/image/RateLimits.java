@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /** Remembers which registries have reported a rate limit, so that all pulls of the node back off together. Thread-safe. */
 final class RateLimits {
     private static final Pattern MESSAGE = Pattern.compile(
-            "(?i)(?:^|\\s)toomanyrequests:|too many requests|\\brate (?:limit|exceeded)|\\b(?:http|status|status code|request to \\S+):? 429\\b");
+            "(?i)(?:^|\\s)toomanyrequests:|too many requests|\\brate (?:limit|exceeded)|\\bretry-after: |\\blimit exceeded"
+                    + "|\\b(?:http|status|status code|request to \\S+):? 429\\b");
 
     private final PullLimits limits;
     private final SequencedMap<Account, Pause> backoffs = new LinkedHashMap<>();

@@ -23,6 +23,9 @@ class RateLimitsTest {
         "toomanyrequests: slow down, true",
         "error from registry: You have reached your unauthenticated pull rate limit., true",
         "error from registry: Rate exceeded, true",
+        "'error from registry: retry-after: 1.2ms, allowed: 44000/minute', true",
+        "error from registry: Data limit exceeded, true",
+        "manifest for team/retry-after:1 not found, false",
         "unexpected status from HEAD request to https://registry.example/v2/app/manifests/1: 429, true",
         "manifest for team/rate-limiter:1 not found, false"
     })
