@@ -173,7 +173,8 @@ public final class IdleRuntime implements ContainerRuntime {
     }
 
     @Override
-    public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> login) throws RuntimeFailure {
+    public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> login, Duration timeout)
+            throws RuntimeFailure {
         onLookUp.run();
         if (rateLimited.contains(reference)) {
             throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "toomanyrequests");

@@ -72,7 +72,7 @@ class RegistryMessagesTest {
         registry.refuses(200, "{\"not\": \"a manifest\"}");
         unchecked(UNKNOWN);
         registry.fallsSilent();
-        unchecked("no response within 5 s", UNKNOWN);
+        unchecked("no response within 60 s", UNKNOWN);
     }
 
     @Test

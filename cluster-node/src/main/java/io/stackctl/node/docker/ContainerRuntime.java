@@ -58,7 +58,14 @@ public interface ContainerRuntime extends AutoCloseable {
      * @throws RuntimeFailure if the lookup fails; {@link RuntimeFailure.Kind#LOGIN} if credentials are missing or
      *     rejected
      */
-    Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> credentials) throws RuntimeFailure;
+    Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> credentials, Duration timeout)
+            throws RuntimeFailure;
+
+    /** Resolves the reference with enough time for a slow registry. */
+    default Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> credentials)
+            throws RuntimeFailure {
+        return lookUp(reference, credentials, RegistryLimits.LOOKUP_TIMEOUT);
+    }
 
     /** Pulls an image and blocks until it is present. */
     void pull(String reference, Optional<RegistryLogin> credentials) throws RuntimeFailure;

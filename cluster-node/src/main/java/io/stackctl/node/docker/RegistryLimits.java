@@ -4,8 +4,14 @@ import java.time.Duration;
 
 /** Limits for registry lookups and credentials. */
 public final class RegistryLimits {
-    /** The timeout for resolving an image name at a registry. */
-    public static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
+    /** The timeout for resolving an image name, which takes five responses from a registry with a token server. */
+    public static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(60);
+
+    /** The timeout of a lookup that delays a task which can start without the result. */
+    public static final Duration OPTIONAL_LOOKUP_TIMEOUT = Duration.ofSeconds(5);
+
+    /** The time for all lookups of one request. It must stay well below the two minutes that the CLI waits. */
+    public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(90);
 
     /** The maximum length of a registry's error message, in characters. */
     public static final int MAX_MESSAGE_LENGTH = 240;

@@ -38,12 +38,14 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows registry credentials from a client through the cluster state to a node's engine. */
 class RegistryCredentialDeliveryTest {
@@ -58,6 +60,11 @@ class RegistryCredentialDeliveryTest {
     private final RegistryLogin login = login("name:" + UUID.randomUUID());
     /** The credentials used for the latest digest lookup of each image. */
     private final ConcurrentMap<String, Optional<RegistryLogin>> requested = new ConcurrentHashMap<>();
+
+    private final AtomicInteger lookups = new AtomicInteger();
+
+    /** The credentials whose lookups fail without a verdict. */
+    private volatile List<RegistryLogin> unavailableFor = List.of();
 
     private ProcessCluster cluster;
     private ManagedChannel channel;
@@ -78,6 +85,10 @@ class RegistryCredentialDeliveryTest {
 
     private Optional<RegistryImage> digest(String image, Optional<RegistryLogin> with) throws RuntimeFailure {
         requested.put(image, with);
+        lookups.incrementAndGet();
+        if (with.filter(unavailableFor::contains).isPresent()) {
+            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "503 Service Unavailable");
+        }
         if (!with.equals(Optional.of(login)) && !with.equals(Optional.of(login("another")))) {
             throw new RuntimeFailure(RuntimeFailure.Kind.LOGIN, "no basic auth credentials");
         }
@@ -193,8 +204,55 @@ class RegistryCredentialDeliveryTest {
     }
 
     @Test
-    void aServiceUpdateWithARejectedLoginKeepsTheStoredOne() {
+    void aLoginThatCannotBeCheckedDoesNotReplaceTheStoredOne() {
         deploy(APP, Optional.of(login));
+        var stored = cluster.state().logins().values().toList();
+        unavailableFor = List.of(login, login("outdated"));
+
+        var reply = deploy(APP_2, Optional.of(login("outdated")));
+
+        assertThat(cluster.state().logins().values().toList()).isEqualTo(stored);
+        assertThat(reply.getWarningsList().getFirst()).contains("keeps its stored credentials", "503");
+        running(APP_2);
+    }
+
+    @Test
+    void aLoginThatCannotBeCheckedReplacesOneThatTheRegistryRejects() {
+        deploy(APP, Optional.of(login("outdated")));
+        unavailableFor = List.of(login);
+        deploy(APP, Optional.of(login));
+        running(APP);
+    }
+
+    @Test
+    void aManagerWithoutAccessToTheRegistryReplacesALoginThatFailsOnTheNodes() {
+        unavailableFor = List.of(login, login("outdated"));
+        deploy(APP, Optional.of(login("outdated")));
+        Await.until(
+                "a rejected task",
+                LIMIT,
+                () -> tasks().anyMatch(task -> task.status().phase() == Phase.REJECTED));
+        deploy(APP, Optional.of(login));
+        running(APP);
+
+        var stored = cluster.state().logins().values().toList();
+        deploy(APP, Optional.of(login("outdated")));
+        assertThat(cluster.state().logins().values().toList()).isEqualTo(stored);
+    }
+
+    @Test
+    void oneLookupChecksANewLoginAndResolvesTheImage() {
+        deploy(APP, Optional.of(login));
+        lookups.set(0);
+        deploy(APP, Optional.of(login("another")));
+        assertThat(lookups).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServiceUpdateWithAFailingLoginKeepsTheStoredOne(boolean outage) {
+        deploy(APP, Optional.of(login));
+        unavailableFor = outage ? List.of(login, login("outdated")) : List.of();
         var stored = cluster.state().logins().values().toList();
         var service = cluster.state().services().values().findFirst().orElseThrow();
 

@@ -2,6 +2,7 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.LocalImage;
+import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.docker.image.ImageUsers;
@@ -155,7 +156,10 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
         }
         var login = context.credentials().find(task.key().service(), image);
         try {
-            var _ = context.runtime().lookUp(image, login);
+            var timeout = users.usedWithCredentials(image)
+                    ? RegistryLimits.LOOKUP_TIMEOUT
+                    : RegistryLimits.OPTIONAL_LOOKUP_TIMEOUT;
+            var _ = context.runtime().lookUp(image, login, timeout);
             recordAccess(image);
         } catch (RuntimeFailure failure) {
             if (failure.unreachable()) {

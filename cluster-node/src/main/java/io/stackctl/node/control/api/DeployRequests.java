@@ -87,6 +87,7 @@ final class DeployRequests {
                             .map(state::spec)
                             .toList());
         }
+        digests.prefetch(stack, message.getResolveImage(), state, sentCredentials);
         var registryCredentials = digests.verify(sentCredentials, stack.services(), state);
         var resolved = digests.resolve(stack, message.getResolveImage(), state, registryCredentials);
         var unchecked = resolved.unchecked().withWarnings(registryCredentials.warnings());

@@ -52,11 +52,31 @@ public final class ImageDigests {
         this.registry = registry;
     }
 
-    /** Returns the credentials without those that would replace stored ones although the registry rejects them. */
+    /** Returns the credentials without those that would replace stored ones although a lookup with them fails. */
     public RequestCredentials verify(RequestCredentials credentials, List<ServiceSpec> services, ClusterState state) {
         return credentials.verified(
                 registry,
                 services.stream().filter(service -> isPulled(service, state)).toList());
+    }
+
+    /** Starts the lookups that resolving the stack needs, so that they run during {@link #verify}. */
+    public void prefetch(
+            StackSpec stack, ResolveImageMessage resolve, ClusterState state, RequestCredentials credentials) {
+        RegistryLookups.start(registry, servicesToLookUp(stack, resolve, state), credentials);
+    }
+
+    private static List<ServiceSpec> servicesToLookUp(
+            StackSpec stack, ResolveImageMessage resolve, ClusterState state) {
+        if (resolve == ResolveImageMessage.RESOLVE_IMAGE_NEVER) {
+            return List.of();
+        }
+        var running = runningImages(stack, state, resolve);
+        return stack.services().stream()
+                .filter(service ->
+                        ImageCatalog.resolve(state, stack.name(), service).isEmpty())
+                .filter(service -> !running.containsKey(service.name()))
+                .filter(service -> needsLookup(service, state))
+                .toList();
     }
 
     private static boolean isPulled(ServiceSpec service, ClusterState state) {
@@ -71,13 +91,7 @@ public final class ImageDigests {
             ImageCatalog.resolve(state, stack.name(), service).ifPresent(pinned -> stored.put(service.name(), pinned));
         }
         var running = runningImages(stack, state, resolve);
-        var requested = resolve == ResolveImageMessage.RESOLVE_IMAGE_NEVER
-                ? List.<ServiceSpec>of()
-                : stack.services().stream()
-                        .filter(service -> !stored.containsKey(service.name()))
-                        .filter(service -> !running.containsKey(service.name()))
-                        .filter(service -> needsLookup(service, state))
-                        .toList();
+        var requested = servicesToLookUp(stack, resolve, state);
         var lookups = RegistryLookups.of(registry, requested, credentials);
         var services = new ArrayList<ServiceSpec>();
         for (var service : stack.services()) {

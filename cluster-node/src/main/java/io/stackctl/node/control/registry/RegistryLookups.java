@@ -2,7 +2,6 @@ package io.stackctl.node.control.registry;
 
 import io.stackctl.node.control.registry.ImageDigests.Registry;
 import io.stackctl.node.docker.RegistryImage;
-import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.image.RegistryAccess;
@@ -15,12 +14,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * The results of registry lookups, by requested image name.
@@ -29,10 +22,6 @@ import java.util.concurrent.TimeoutException;
  * @param denied the failed lookups for which the registry refused access
  */
 record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String, String> failed, Set<String> denied) {
-    /** Registry lookups have their own timeout; this one covers an engine that ignores it. */
-    private static final long WAIT_NANOS =
-            RegistryLimits.RESPONSE_TIMEOUT.plusSeconds(1).toNanos();
-
     RegistryLookups {
         found = Immutable.sorted((Map<String, RegistryImage>) found);
         failed = Immutable.sorted((Map<String, String>) failed);
@@ -43,35 +32,44 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
      * found.
      */
     static RegistryLookups of(Registry registry, Collection<ServiceSpec> services, RequestCredentials logins) {
-        var queries = new TreeMap<String, Optional<RegistryLogin>>();
-        for (var service : services) {
-            queries.merge(service.container().image(), logins.find(service), (first, next) -> first.or(() -> next));
-        }
+        start(registry, services, logins);
         var found = new TreeMap<String, RegistryImage>();
         var failed = new TreeMap<String, String>();
         var denied = new TreeSet<String>();
-        try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            var pending = new TreeMap<String, Future<Optional<RegistryImage>>>();
-            queries.forEach((image, login) -> {
-                Callable<Optional<RegistryImage>> lookup = () -> registry.lookUp(image, login);
-                pending.put(image, executor.submit(lookup));
-            });
-            long deadline = System.nanoTime() + WAIT_NANOS;
-            pending.forEach((image, response) -> {
-                try {
-                    await(response, deadline - System.nanoTime()).ifPresent(result -> found.put(image, result));
-                } catch (RuntimeFailure failure) {
-                    boolean credentialsSent =
-                            queries.getOrDefault(image, Optional.empty()).isPresent();
-                    failed.put(image, reason(image, failure, credentialsSent));
-                    if (failure.kind() == RuntimeFailure.Kind.LOGIN) {
-                        denied.add(image);
-                    }
+        var queries = logins.queries();
+        loginsByImage(services, logins).forEach((image, login) -> {
+            try {
+                queries.await(queries.start(registry, image, login)).ifPresent(result -> found.put(image, result));
+            } catch (RuntimeFailure failure) {
+                failed.put(image, reason(image, failure, login.isPresent()));
+                if (failure.kind() == RuntimeFailure.Kind.LOGIN) {
+                    denied.add(image);
                 }
-            });
-            executor.shutdownNow();
-        }
+            }
+        });
         return new RegistryLookups(found, failed, Set.copyOf(denied));
+    }
+
+    /** Starts the lookups without waiting for them. */
+    static void start(Registry registry, Collection<ServiceSpec> services, RequestCredentials logins) {
+        loginsByImage(services, logins).forEach((image, login) -> {
+            var _ = logins.queries().start(registry, image, login);
+        });
+    }
+
+    private static Map<String, Optional<RegistryLogin>> loginsByImage(
+            Collection<ServiceSpec> services, RequestCredentials logins) {
+        var byImage = new TreeMap<String, Optional<RegistryLogin>>();
+        for (var service : services) {
+            byImage.merge(service.container().image(), logins.find(service), (first, next) -> first.or(() -> next));
+        }
+        return byImage;
+    }
+
+    /** Whether the lookup failed for a reason that says nothing about its credentials. */
+    boolean isInconclusive(ServiceSpec service) {
+        var image = service.container().image();
+        return failed.containsKey(image) && !denied.contains(image);
     }
 
     private static String reason(String image, RuntimeFailure failure, boolean credentialsSent) {
@@ -79,23 +77,5 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
                 + (failure.kind() == RuntimeFailure.Kind.LOGIN
                         ? RegistryAccess.remedy(image, credentialsSent)
                         : "cannot check for a newer image");
-    }
-
-    private static Optional<RegistryImage> await(Future<Optional<RegistryImage>> response, long nanos)
-            throws RuntimeFailure {
-        try {
-            return response.get(Math.max(0, nanos), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException _) {
-            response.cancel(true);
-            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the engine did not respond in time");
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the lookup was interrupted");
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeFailure failed) {
-                throw failed;
-            }
-            throw new IllegalStateException("unexpected exception during a registry lookup", e);
-        }
     }
 }

@@ -1,33 +1,48 @@
 package io.stackctl.node.control.registry;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.SealedLogin;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
 import io.stackctl.node.control.request.LoginVault;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.docker.RegistryLogin;
+import io.stackctl.node.docker.image.RegistryAccess;
+import io.stackctl.plan.LoginPlans;
 import io.stackctl.spec.ImageRegistry;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.DecodeException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * The registry credentials for one request. Credentials sent with the request take precedence over those stored in the
- * cluster, unless the registry rejects them.
+ * cluster, unless a lookup with them fails.
  */
 public final class RequestCredentials {
+    private static final Set<Phase> PHASES_AFTER_PULL =
+            Set.of(Phase.REJECTED, Phase.RUNNING, Phase.COMPLETE, Phase.FAILED);
+
     private final ClusterState state;
+    private final RegistryQueries queries;
     private final SortedMap<String, RegistryLogin> sent;
 
-    /** A warning for each service that keeps its stored credentials because the registry rejected the sent ones. */
+    /** A warning for each service that keeps its stored credentials because a lookup with the sent ones failed. */
     private final SortedMap<String, String> rejected;
 
     private RequestCredentials(
-            ClusterState state, SortedMap<String, RegistryLogin> sent, SortedMap<String, String> rejected) {
+            ClusterState state,
+            SortedMap<String, RegistryLogin> sent,
+            SortedMap<String, String> rejected,
+            RegistryQueries queries) {
+        this.queries = queries;
         this.rejected = rejected;
         this.state = state;
         this.sent = sent;
@@ -47,25 +62,56 @@ public final class RequestCredentials {
                 throw new DecodeException(String.valueOf(refused.getMessage()), refused);
             }
         }
-        return new RequestCredentials(state, logins, new TreeMap<>());
+        return new RequestCredentials(state, logins, new TreeMap<>(), new RegistryQueries());
     }
 
-    /** Tries the sent credentials wherever they would replace other ones, and drops those that the registry rejects. */
+    /** Tries the sent credentials wherever they would replace other ones, and drops those that fail, unless only the stored ones are known to be rejected. */
     RequestCredentials verified(ImageDigests.Registry registry, List<ServiceSpec> services) {
         List<ServiceSpec> affected =
                 services.stream().filter(this::replacesStored).toList();
         RegistryLookups lookups = RegistryLookups.of(registry, affected, this);
+        var storedOnly = new RequestCredentials(state, new TreeMap<>(), new TreeMap<>(), queries);
+        // One by one, because services with the same image can have different stored credentials.
+        affected.stream()
+                .filter(lookups::isInconclusive)
+                .forEach(service -> RegistryLookups.start(registry, List.of(service), storedOnly));
         var warnings = new TreeMap<String, String>();
         for (ServiceSpec service : affected) {
             String image = service.container().image();
-            if (lookups.denied().contains(image)) {
+            if (lookups.denied().contains(image)
+                    || (lookups.isInconclusive(service) && !storedOnly.areRejected(registry, service))) {
                 warnings.put(
                         service.name(),
                         "service " + service.name() + " keeps its stored credentials for image " + image + ": "
                                 + lookups.failed().get(image));
             }
         }
-        return new RequestCredentials(state, sent, warnings);
+        return new RequestCredentials(state, sent, warnings, queries);
+    }
+
+    private boolean areRejected(ImageDigests.Registry registry, ServiceSpec service) {
+        var lookups = RegistryLookups.of(registry, List.of(service), this);
+        return lookups.isInconclusive(service)
+                ? wasLatestPullDenied(service)
+                : !lookups.denied().isEmpty();
+    }
+
+    /** Where only the workers can reach a registry, their pulls are the only sign that credentials have expired. */
+    private boolean wasLatestPullDenied(ServiceSpec service) {
+        var id = LoginPlans.serviceId(state, service.name());
+        return state.tasks()
+                .values()
+                .filter(task -> id.equals(Optional.of(task.key().service())))
+                .filter(task -> PHASES_AFTER_PULL.contains(task.status().phase()))
+                .max(Comparator.comparing(Task::createdAt))
+                .filter(task -> task.status().phase() == Phase.REJECTED)
+                .flatMap(task -> task.status().error())
+                .filter(RegistryAccess::isDenial)
+                .isPresent();
+    }
+
+    RegistryQueries queries() {
+        return queries;
     }
 
     public List<String> warnings() {
@@ -97,7 +143,9 @@ public final class RequestCredentials {
             return Optional.empty();
         }
         return Lookup.serviceByName(state, service)
-                .flatMap(live -> state.logins().get(live.id()))
+                .map(Service::id)
+                .or(() -> LoginPlans.serviceId(state, service))
+                .flatMap(state.logins()::get)
                 .flatMap(logins -> Optional.ofNullable(logins.registries().get(registry)))
                 .map(login -> LoginVault.of(state).open(state, service, registry, login));
     }

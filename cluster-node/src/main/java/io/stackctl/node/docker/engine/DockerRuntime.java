@@ -19,7 +19,6 @@ import io.stackctl.node.docker.LocalImage;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.PullEvent;
 import io.stackctl.node.docker.RegistryImage;
-import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.ResolverDefaults;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -79,6 +78,9 @@ public final class DockerRuntime implements ContainerRuntime {
     /** A separate pool, because a container stop holds its connection for the whole grace period. */
     private final EngineHttp stopHttp;
 
+    /** A separate pool, so that a silent registry cannot take the connections that tasks need. */
+    private final EngineHttp lookupHttp;
+
     private final SharedVolumes sharedVolumes;
     private final Owner owner;
     private final ContainerPauses pauses;
@@ -96,6 +98,7 @@ public final class DockerRuntime implements ContainerRuntime {
         this.http = new EngineHttp(address);
         this.clientHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
         this.stopHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
+        this.lookupHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
         this.pauses = new ContainerPauses(stopHttp, paused);
         this.sharedVolumes = new SharedVolumes(http);
         this.owner = owner;
@@ -194,20 +197,20 @@ public final class DockerRuntime implements ContainerRuntime {
 
     /** The engine queries the registry as it would for a pull. */
     @Override
-    public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> credentials) throws RuntimeFailure {
+    public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> credentials, Duration timeout)
+            throws RuntimeFailure {
         if (ImageName.isId(reference)) {
             return Optional.empty();
         }
-        var call = EngineCall.get("distribution", reference, "json").withTimeout(RegistryLimits.RESPONSE_TIMEOUT);
+        var call = EngineCall.get("distribution", reference, "json").withTimeout(timeout);
         JsonNode found;
         try {
-            found = http.call(credentials
+            found = lookupHttp.call(credentials
                     .map(auth -> call.header(AUTH_HEADER, auth.encoded()))
                     .orElse(call));
         } catch (RuntimeFailure failure) {
             throw failure.isTimeout()
-                    ? new RuntimeFailure(
-                            Kind.BROKEN, "no response within " + RegistryLimits.RESPONSE_TIMEOUT.toSeconds() + " s")
+                    ? new RuntimeFailure(Kind.BROKEN, "no response within " + timeout.toSeconds() + " s")
                     : RegistryAccess.classify(failure);
         }
         var digest = found.path("Descriptor").path("digest").asString("");
@@ -481,6 +484,7 @@ public final class DockerRuntime implements ContainerRuntime {
     public void close() {
         clientHttp.close();
         stopHttp.close();
+        lookupHttp.close();
         http.close();
     }
 }

@@ -2,6 +2,7 @@ package io.stackctl.node.docker.image;
 
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineLimits;
+import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
@@ -95,7 +96,7 @@ final class PullRunner {
 
     private boolean hasNewer(String image, Optional<RegistryLogin> credentials) throws RuntimeFailure {
         try {
-            var remote = runtime.lookUp(image, credentials);
+            var remote = runtime.lookUp(image, credentials, RegistryLimits.OPTIONAL_LOOKUP_TIMEOUT);
             return remote.isPresent()
                     && runtime.image(image)
                             .filter(local ->

@@ -38,12 +38,16 @@ public final class RegistryAccess {
 
     private RegistryAccess() {}
 
+    /** Whether the message quotes a registry that refused access. */
+    public static boolean isDenial(String message) {
+        var text = message.toLowerCase(Locale.ROOT);
+        return AUTHENTICATION_PHRASES.stream().anyMatch(text::contains)
+                || DENIED.matcher(text).find();
+    }
+
     /** Reclassifies an authentication error as {@link Kind#LOGIN}. */
     public static RuntimeFailure classify(RuntimeFailure failure) {
-        var text = failure.text().toLowerCase(Locale.ROOT);
-        boolean isAuthError = failure.hasAccessDeniedStatus()
-                || AUTHENTICATION_PHRASES.stream().anyMatch(text::contains)
-                || DENIED.matcher(text).find();
+        boolean isAuthError = failure.hasAccessDeniedStatus() || isDenial(failure.text());
         return isAuthError && !failure.unreachable() && !failure.hasRateLimitStatus()
                 ? new RuntimeFailure(Kind.LOGIN, failure.text())
                 : failure;

@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
+import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.engineapi.swarm.ApiException;
 import io.stackctl.node.engineapi.swarm.Changes;
 import io.stackctl.node.engineapi.swarm.StackLabel;
@@ -65,16 +66,19 @@ public final class ControlChanges implements Changes {
      * the retry idempotent.
      */
     private <R> R call(Function<ControlBlockingStub, R> call) throws ApiException, InterruptedException {
-        return call(call, Refusals::of);
+        return call(call, Refusals::of, Duration.ZERO);
     }
 
-    private <R> R call(Function<ControlBlockingStub, R> call, Function<StatusRuntimeException, ApiException> refusal)
+    private <R> R call(
+            Function<ControlBlockingStub, R> call,
+            Function<StatusRuntimeException, ApiException> refusal,
+            Duration lookupTime)
             throws ApiException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 return call.apply(ControlGrpc.newBlockingStub(daemon)
-                        .withDeadlineAfter(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+                        .withDeadlineAfter(deadline + lookupTime.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS));
             } catch (StatusRuntimeException refused) {
                 if (!isRetryable(refused) || System.nanoTime() + RETRY_DELAY.toNanos() > deadline) {
                     throw refusal.apply(refused);
@@ -116,7 +120,8 @@ public final class ControlChanges implements Changes {
                 .setSpec(SpecCodec.toMessage(spec))
                 .setOptions(options(spec, credentials))
                 .build();
-        return call(control -> control.createService(request), Refusals::ofSpec).getId();
+        return call(control -> control.createService(request), Refusals::ofSpec, Duration.ZERO)
+                .getId();
     }
 
     @Override
@@ -137,7 +142,10 @@ public final class ControlChanges implements Changes {
                 .setOptions(
                         options(spec, credentials).toBuilder().setStart(start).setRecordUnchanged(stack.isEmpty()))
                 .build();
-        return call(control -> control.updateService(request), Refusals::ofSpec).getWarningsList();
+        // The leader tries new credentials at the registry.
+        var lookupTime = credentials.isPresent() ? RegistryLimits.REQUEST_TIMEOUT : Duration.ZERO;
+        return call(control -> control.updateService(request), Refusals::ofSpec, lookupTime)
+                .getWarningsList();
     }
 
     @Override
