@@ -35,6 +35,7 @@ import io.stackctl.cli.commands.stack.RebalanceCommand;
 import io.stackctl.cli.commands.stack.RemoveStacksCommand;
 import io.stackctl.cli.commands.stack.RollbackCommand;
 import io.stackctl.cli.commands.stack.StartCommand;
+import io.stackctl.cli.commands.stack.StatusCommand;
 import io.stackctl.cli.commands.stack.StopCommand;
 import io.stackctl.cli.commands.swarm.ClusterCommands;
 import io.stackctl.cli.commands.system.DialStdioCommand;
@@ -64,6 +65,7 @@ public final class Commands {
     static final List<CommandTreeNode> ALL = List.of(
             DEPLOY,
             leaf(DiffCommand::new, "diff"),
+            leaf(StatusCommand::new, "status"),
             leaf(HistoryCommand::new, "history"),
             leaf(RollbackCommand::new, "rollback"),
             leaf(PromoteCommand::new, "promote"),

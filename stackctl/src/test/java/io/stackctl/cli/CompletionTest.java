@@ -49,6 +49,7 @@ class CompletionTest {
             delimiter = '~',
             value = {
                 "dep ~ deploy",
+                "status --wait sh ~ shop",
                 "secret r ~ rm",
                 "-H unix:///x.sock --stale secret r ~ rm",
                 "help secret r ~ rm",

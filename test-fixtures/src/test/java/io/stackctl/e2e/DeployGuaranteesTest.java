@@ -240,7 +240,7 @@ class DeployGuaranteesTest {
 
         ended = interrupted(running);
         assertThat(ended.code()).as(ended.all()).isEqualTo(130);
-        assertThat(ended.errors()).contains("stackctl ps long");
+        assertThat(ended.errors()).contains("stackctl status --wait long");
         assertThat(report).content().contains("tests=\"1\" failures=\"1\"", "name=\"web\"", "<failure message=\"");
     }
 

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the managers' own checks on listed objects, for managers up to 1.0.0, which cannot list their problems. */
+/** Runs the managers' own checks on listed objects, for stale reads and for managers up to 1.0.0. */
 public final class ListedProblems {
     private ListedProblems() {}
 

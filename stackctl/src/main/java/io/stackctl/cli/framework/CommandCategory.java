@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The sections of {@code stackctl --help} and of the CLI reference. Every visible top-level command is in one. */
 public enum CommandCategory {
-    COMMON("Common", "deploy diff ls services ps logs exec rollback rm doctor"),
+    COMMON("Common", "deploy diff status ls services ps logs exec rollback rm doctor"),
     MANAGEMENT("Management", "backup cluster config context image network node secret service stack swarm volume"),
     RELEASE("Release", "history promote abort stop start restart scale rebalance"),
     MONITORING("Monitoring", "dashboard events notify top inspect info"),

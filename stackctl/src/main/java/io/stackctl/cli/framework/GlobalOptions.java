@@ -50,7 +50,7 @@ public final class GlobalOptions {
             names = "--stale",
             scope = ScopeType.INHERIT,
             description = "Read the manager's local state, even without a quorum, and report how old it is")
-    boolean stale;
+    public boolean stale;
 
     /** Resolves the daemon's address from the command line, then the environment, then {@code context use}. */
     List<HostAddress> addresses(Map<String, String> environment, NamedContexts contexts) throws CommandException {

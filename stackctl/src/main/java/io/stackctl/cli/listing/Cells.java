@@ -28,7 +28,7 @@ public final class Cells {
         return Durations.human(Duration.between(then, now)) + " ago";
     }
 
-    static String lowercaseAgo(Instant then, Instant now) {
+    public static String lowercaseAgo(Instant then, Instant now) {
         return ago(then, now).toLowerCase(Locale.ROOT);
     }
 

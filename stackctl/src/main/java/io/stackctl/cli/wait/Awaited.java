@@ -32,12 +32,12 @@ public sealed interface Awaited permits AwaitedStack, AwaitedService {
 
     String removedMessage();
 
-    /** The command that shows further progress. */
+    /** The command that lists the tasks. */
     String progressCommand();
 
     /** The command that rolls back the failed change; empty if there is nothing to roll back to. */
     Optional<String> rollbackCommand(ClusterClient client) throws InterruptedException;
 
-    /** A hint on how to resume waiting; empty if that is not possible. */
-    String resumeHint();
+    /** The command that follows a rollout after the wait has ended. */
+    String followCommand();
 }

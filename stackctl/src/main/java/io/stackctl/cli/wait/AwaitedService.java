@@ -72,7 +72,7 @@ public record AwaitedService(String id, String name, String verb) implements Awa
     }
 
     @Override
-    public String resumeHint() {
-        return "";
+    public String followCommand() {
+        return progressCommand();
     }
 }

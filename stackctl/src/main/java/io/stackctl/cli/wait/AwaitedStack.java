@@ -86,7 +86,7 @@ public record AwaitedStack(String name, String verb) implements Awaited {
     }
 
     @Override
-    public String resumeHint() {
-        return "; or wait for it again with the same " + verb + " command";
+    public String followCommand() {
+        return "stackctl status --wait " + name;
     }
 }

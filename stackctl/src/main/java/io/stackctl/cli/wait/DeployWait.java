@@ -285,7 +285,7 @@ public final class DeployWait {
         String reason = "timeout after " + Durations.brief(timeout.orElse(Duration.ZERO)) + ": " + awaited.name()
                 + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);
         context.printNotice(
-                reason + "; the rollout continues in the cluster. Follow it with: " + awaited.progressCommand());
+                reason + "; the rollout continues in the cluster. Follow it with: " + awaited.followCommand());
         reportFailure(reason);
         return ExitCode.TIMEOUT;
     }
@@ -294,8 +294,7 @@ public final class DeployWait {
         context.terminal()
                 .err()
                 .println("\ninterrupted: the rollout of " + awaited.name()
-                        + " continues in the cluster. Follow it with: " + awaited.progressCommand()
-                        + awaited.resumeHint());
+                        + " continues in the cluster. Follow it with: " + awaited.followCommand());
         reportFailure("interrupted: the rollout continues in the cluster");
     }
 

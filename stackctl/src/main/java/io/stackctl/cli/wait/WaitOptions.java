@@ -31,7 +31,7 @@ public final class WaitOptions {
             names = "--progress",
             paramLabel = "TYPE",
             description = "Type of progress output: auto, tty, plain, json or quiet (default: auto)")
-    ProgressChoice progress = ProgressChoice.AUTO;
+    public ProgressChoice progress = ProgressChoice.AUTO;
 
     @Option(
             names = {"-q", "--quiet"},

@@ -224,10 +224,13 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
             var deployed = deploy(client, backup ? backUp(client, request, printer) : request, lock, printer);
             printResult(deployed);
             DataLossText.print(deployed.dataLoss(), context, wait, printer);
+            var awaited = new AwaitedStack(stack);
             if (wait.detach) {
+                if (deployed.changed() && context.terminal().errIsTerminal() && !wait.suppressesTextProgress()) {
+                    context.printNotice("Follow the rollout with: " + awaited.followCommand());
+                }
                 return ExitCode.SUCCESS;
             }
-            var awaited = new AwaitedStack(stack);
             return new DeployWait(context, client, awaited, Expectation.of(deployed), printer, wait.timeLimit())
                     .ignoring(request.settings().skippedServices())
                     .run();

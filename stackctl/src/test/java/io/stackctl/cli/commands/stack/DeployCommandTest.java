@@ -164,7 +164,9 @@ class DeployCommandTest {
                 status(101, StackPhase.ROLLING, service("web").task(serving(1)).build()));
         var run = deploy("--timeout", "300ms");
         assertThat(run.err())
-                .contains("timeout after 0.3s: demo has not converged, still waiting for web 1/2", "stackctl ps demo");
+                .contains(
+                        "timeout after 0.3s: demo has not converged, still waiting for web 1/2",
+                        "stackctl status --wait demo");
         assertThat(run.code()).isEqualTo(5);
     }
 

@@ -1,0 +1,157 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.StackStatus;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.output.NaturalOrder;
+import io.stackctl.cli.progress.ServiceHealth;
+import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.problem.Problem;
+import io.stackctl.problem.ProblemKind;
+import io.stackctl.rollout.ServiceVerdict;
+import io.stackctl.view.StackPhase;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** How a stack is doing at one moment. It is built from listings, because a watch needs a leader. */
+record StackReport(LatestDeploy deploy, StackStatus status, List<Problem> problems) {
+    /** The most urgent state comes first. Scripts read the names. */
+    enum State {
+        QUARANTINED(ExitCode.FAILED),
+        FAILED(ExitCode.FAILED),
+        /** No rollout is in progress or has failed, but a service does not work. */
+        DEGRADED(ExitCode.FAILED),
+        ROLLED_BACK(ExitCode.ROLLED_BACK),
+        PAUSED(ExitCode.TIMEOUT),
+        CONVERGING(ExitCode.TIMEOUT),
+        CANARY(ExitCode.SUCCESS),
+        STOPPED(ExitCode.SUCCESS),
+        CONVERGED(ExitCode.SUCCESS);
+
+        private final ExitCode code;
+
+        State(ExitCode code) {
+            this.code = code;
+        }
+
+        ExitCode code() {
+            return code;
+        }
+
+        String label() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    static StackReport of(Stack stack, Responses.Tasks listed, List<Problem> problems, Instant now) {
+        List<ServiceState> services = listed.services().stream()
+                .filter(service -> service.service().stack().equals(Optional.of(stack.id())))
+                .sorted(NaturalOrder.by(ServiceState::shortName))
+                .toList();
+        var objects = new ArrayList<Change>(List.of(new Change.PutStack(stack)));
+        for (ServiceState service : services) {
+            objects.add(new Change.PutService(service.service()));
+            objects.add(new Change.PutSpec(service.service().spec(), service.spec()));
+        }
+        var status = new StackStatus(
+                Revision.ZERO,
+                stack.name(),
+                StackPhase.of(ClusterState.EMPTY.with(objects), stack),
+                stack.current().map(StackRevision::number).orElse(0L),
+                services,
+                listed.nodes(),
+                now,
+                StackPhase.rollbackReason(stack));
+        return new StackReport(
+                new LatestDeploy(stack, services),
+                status,
+                problems.stream().filter(problem -> affects(problem, status)).toList());
+    }
+
+    private static boolean affects(Problem problem, StackStatus status) {
+        return switch (problem.kind().category()) {
+            case WORKLOAD, VOLUME, BACKUP -> problem.stack().equals(status.name());
+            case CLUSTER -> true;
+            case NODE ->
+                status.services().stream()
+                        .flatMap(service -> service.tasks().stream())
+                        .flatMap(task -> task.node().stream())
+                        .anyMatch(node -> (problem.id() + "/").startsWith(node.value() + "/"));
+        };
+    }
+
+    State state() {
+        if (!ServiceState.quarantines(status.services()).isEmpty()) {
+            return State.QUARANTINED;
+        }
+        if (status.phase() == StackPhase.ROLLING) {
+            return State.CONVERGING;
+        }
+        State rollout = rolloutState();
+        if (rollout == State.FAILED) {
+            return rollout;
+        }
+        if (isDegraded()) {
+            return State.DEGRADED;
+        }
+        return isStopped() ? State.STOPPED : rollout;
+    }
+
+    private State rolloutState() {
+        boolean paused = status.phase() == StackPhase.PAUSED;
+        return switch (Verdict.of(status, deploy.expectation(Revision.ZERO))) {
+            case Verdict.Converged _ -> State.CONVERGED;
+            case Verdict.Canary _ -> State.CANARY;
+            case Verdict.InProgress _, Verdict.Removed _ -> paused ? State.PAUSED : State.CONVERGING;
+            case Verdict.Failed _ -> paused ? State.FAILED : State.DEGRADED;
+            // Only its own rollback can be newer than the latest deploy.
+            case Verdict.RolledBack _, Verdict.Superseded _ -> State.ROLLED_BACK;
+        };
+    }
+
+    /** The services, without the jobs of pre-deploy commands. */
+    List<ServiceState> services() {
+        return status.services().stream()
+                .filter(service -> !service.service().preDeploy())
+                .toList();
+    }
+
+    ServiceVerdict verdict(ServiceState service) {
+        return service.verdict(status.nodes(), status.at());
+    }
+
+    ServiceHealth health(ServiceState service) {
+        return ServiceHealth.of(service, status.nodes(), status.at());
+    }
+
+    private boolean isStopped() {
+        return !services().isEmpty()
+                && services().stream().allMatch(service -> service.service().stopped());
+    }
+
+    private boolean isDegraded() {
+        var outages = List.of(ProblemKind.CRASH_LOOP, ProblemKind.SERVICE_DOWN, ProblemKind.SERVICE_DEGRADED);
+        return services().stream().anyMatch(this::isBroken)
+                || problems.stream().map(Problem::kind).anyMatch(outages::contains);
+    }
+
+    /** As in a deploy, the runs of a scheduled job do not count. */
+    private boolean isBroken(ServiceState service) {
+        if (service.service().removing() || service.spec().schedule().isPresent()) {
+            return false;
+        }
+        ServiceVerdict verdict = verdict(service);
+        return verdict instanceof ServiceVerdict.Blocked
+                || verdict instanceof ServiceVerdict.CrashLooping
+                || health(service).level() == ServiceHealth.Level.FAILED;
+    }
+}

@@ -1,0 +1,195 @@
+package io.stackctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.fixtures.Await;
+import io.stackctl.node.agent.ProcessCluster;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code status} against a real manager and agent. */
+class StatusCommandTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final String UNPLACEABLE = "placement: {constraints: [node.labels.absent==1]}";
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private ProcessCluster cluster;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new ProcessCluster(directory);
+        cluster.engine().addImage("app:1");
+        cluster.engine().addImage("app:2");
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private ProcessRun run(int code, String line) {
+        var run = ProcessRun.of(cluster, line.split(" ", -1));
+        assertThat(run.code()).as("%s: %s", line, run).isEqualTo(code);
+        return run;
+    }
+
+    private void deploy(String image, String arguments) throws Exception {
+        deploy(image, arguments, "", "");
+    }
+
+    private void deploy(String image, String arguments, String deployKey, String serviceKey) throws Exception {
+        Path file = Files.writeString(directory.resolve("stack.yml"), """
+                services:
+                  web:
+                    image: %s
+                    deploy:
+                      replicas: 2
+                      update_config: {monitor: 1ms}
+                      rollback_config: {monitor: 1ms}
+                      restart_policy: {delay: 1ms}
+                      %s
+                    %s
+                """.formatted(image, deployKey, serviceKey));
+        run(0, "deploy --resolve-image never -c " + file + " " + arguments);
+    }
+
+    /** The second wait starts after the rollout has ended. */
+    private void assertOutcome(int code, String state) {
+        run(code, "status --wait --timeout 30s shop");
+        assertThat(run(code, "status --wait -q --timeout 30s --format {{.State}} shop")
+                        .out())
+                .isEqualTo(state + "\n");
+        assertThat(run(code, "status shop").out()).startsWith("shop: " + state.replace('-', ' '));
+    }
+
+    @Test
+    void itFollowsAStackFromItsDeployToItsRemoval() throws Exception {
+        deploy("app:1", "-d -m one\ntwo\u001b[2J shop");
+        assertOutcome(0, "converged");
+        assertThat(run(0, "status shop").out())
+                .contains("revision 1", "by tester", "two")
+                .containsPattern("shop_web +2/2 +up")
+                .doesNotContain("\ntwo", "\u001b");
+        assertThat(run(0, "status -o json shop").out())
+                .contains("\"Revision\": 1", "\"Running\": 2", "\"Verdict\": \"up\"", "\"Problems\": []");
+        assertThat(run(1, "status shopp").err()).contains("did you mean shop?");
+        run(0, "stop shop");
+        assertOutcome(0, "stopped");
+        run(0, "rm shop");
+        run(1, "status --wait shop");
+        assertThat(run(0, "status -o json").out()).isEqualTo("[]\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rollback, 3, rolled-back", "pause, 4, failed"})
+    void aFailedDeployKeepsItsExitCode(String action, int code, String state) throws Exception {
+        deploy("app:1", "shop");
+        deploy("missing:1", "-d --on-failure " + action + " shop");
+        assertOutcome(code, state);
+        assertThat(run(code, "status shop").out()).contains("deploy-failed shop", "fix: ");
+        assertThat(run(code, "status --stale shop").out()).contains("deploy-failed shop");
+        deploy("app:2", "-d shop");
+        assertOutcome(0, "converged");
+    }
+
+    @Test
+    void aFailedPreDeployCommandFailsTheDeploy() throws Exception {
+        String command = "x-pre-deploy: migrate";
+        deploy("missing:1", "-d shop", "", command);
+        assertOutcome(4, "failed");
+        deploy("app:1", "shop");
+        deploy("missing:1", "-d shop", "", command);
+        assertOutcome(3, "rolled-back");
+    }
+
+    @Test
+    void aCanaryAndItsAbortSucceed() throws Exception {
+        deploy("app:1", "shop");
+        deploy("app:2", "-d --canary 1 shop");
+        assertOutcome(0, "canary");
+        assertThat(run(0, "status shop").out()).contains("stackctl promote shop");
+        run(0, "abort -d shop");
+        assertOutcome(0, "converged");
+    }
+
+    @Test
+    void anUnfinishedRolloutTimesOutOrIsSuperseded() throws Exception {
+        deploy("app:1", "blog");
+        deploy("app:1", "-d shop", UNPLACEABLE, "");
+        assertThat(run(5, "status").out())
+                .containsPattern("blog +1 +converged +1/1")
+                .containsPattern("shop +1 +converging +0/1");
+        assertThat(run(5, "status --wait --timeout 50ms shop").err()).contains("stackctl status --wait shop");
+
+        var progress = new ByteArrayOutputStream();
+        var waiting = new FutureTask<>(() -> ProcessRun.with(cluster, Map.of(), progress, "status", "--wait", "shop"));
+        Thread.startVirtualThread(waiting);
+        Await.until("the wait has begun", LIMIT, () -> progress.size() > 0);
+        deploy("app:2", "shop");
+        assertThat(waiting.get().code()).isEqualTo(7);
+    }
+
+    @Test
+    void aCrashLoopAfterTheRolloutDegradesTheStack() throws Exception {
+        deploy("app:1", "shop");
+        ProcessRun status = Await.value("a crash loop is listed", LIMIT, () -> {
+            runningTasks().forEach(task -> cluster.engine().exit(task, 1));
+            return Optional.of(ProcessRun.of(cluster, "status", "shop"))
+                    .filter(run -> run.out().contains("crash-loop shop_web"));
+        });
+        assertThat(status.code()).isEqualTo(4);
+        assertThat(status.out()).contains("shop: degraded", "fix: ");
+    }
+
+    @Test
+    void aJobConvergesOnceItHasCompleted() throws Exception {
+        deploy("app:1", "-d shop", "mode: replicated-job", "");
+        Await.until("the job runs", LIMIT, () -> runningTasks().size() == 2);
+        run(5, "status shop");
+        runningTasks().forEach(task -> cluster.engine().exit(task, 0));
+        assertOutcome(0, "converged");
+        assertThat(run(0, "status shop").out()).containsPattern("2/2 completed +idle");
+    }
+
+    private List<String> runningTasks() {
+        return cluster.state()
+                .tasks()
+                .values()
+                .filter(task -> task.phase() == Phase.RUNNING)
+                .map(task -> task.id().value())
+                .toList();
+    }
+
+    @Test
+    void aLostNodeIsListedWithItsStack() throws Exception {
+        deploy("app:1", "shop");
+        cluster.loseNode();
+        Await.until(
+                "the node is down",
+                LIMIT,
+                () -> ProcessRun.of(cluster, "status").out().matches("(?s).*degraded.*node-down.*"));
+        assertThat(run(4, "status shop").out()).contains("node-down", "fix: ");
+    }
+
+    @Test
+    void optionsThatCannotApplyAreRefused() {
+        assertThat(run(1, "status --wait").err()).contains("requires the name of a stack");
+        assertThat(run(1, "status --wait --stale shop").err()).contains("needs a quorum");
+        assertThat(run(1, "status --timeout 1m shop").err()).contains("requires --wait");
+    }
+}
