@@ -1,15 +1,45 @@
 // Uses the dashboard as an operator does: dashboard.mjs URL SCENARIO. DashboardPageTest prepares the cluster for each scenario.
 // Screenshots of every view are written to $PICTURES.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { chromium } from 'playwright-core';
 
 const DESKTOP = { width: 1200, height: 800 };
 const PHONE = { width: 360, height: 740 };
+/** The page notices an outage after 5 s. The rest is for a busy machine. */
+const NOTICE_MILLIS = 12_000;
 
 const [address, scenario] = process.argv.slice(2);
 const replies = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM });
+
+/** Passes the browser's connections to the dashboard. While frozen, they stay open and silent, like those of a stopped process. */
+async function startRelay({ hostname, port }) {
+  const clients = new Set();
+  let frozen = false;
+  const server = createServer(client => {
+    const upstream = connect(port, hostname);
+    clients.add(client);
+    if (frozen) client.cork();
+    client.on('error', () => upstream.destroy()).on('close', () => upstream.destroy());
+    upstream.on('error', () => client.destroy());
+    client.pipe(upstream).pipe(client);
+  }).listen(0, hostname).unref();
+  await once(server, 'listening');
+  const setFrozen = value => {
+    frozen = value;
+    clients.forEach(client => (frozen ? client.cork() : client.uncork()));
+  };
+  return {
+    argument: `--host-resolver-rules=MAP ${hostname}:${port} ${hostname}:${server.address().port}`,
+    freeze: () => setFrozen(true),
+    thaw: () => setFrozen(false),
+  };
+}
+
+const relay = scenario === 'outage' && await startRelay(new URL(address));
+const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: relay ? [relay.argument] : [] });
 const page = await browser.newPage({ viewport: DESKTOP });
 page.setDefaultTimeout(60_000);
 
@@ -105,7 +135,7 @@ async function rollBackAService() {
   await see('update failed', card);
   await button('Roll back', card).click();
   await confirm('Roll back', 'Rolling back demo_web');
-  await heading('Everything is healthy');
+  await heading('All services have converged');
   await see('app:2', row('demo', 'web'));
   await see('2/2', row('demo', 'web'));
   await ask('check the service');
@@ -129,8 +159,9 @@ async function scaleAService() {
 }
 
 async function serviceScenario() {
-  await heading('Everything is healthy');
+  await heading('All services have converged');
   await see('2/2', row('demo', 'web'));
+  assert.doesNotMatch(await page.locator('main').innerText(), /healthy/, 'nothing has a health check');
   await reachATaskByKeyboard();
   await readLogs();
   await rollBackAService();
@@ -152,7 +183,7 @@ async function serviceScenario() {
   await see('No services yet');
   await photograph('empty');
   await ask('stop the server');
-  await see('Disconnected. This is the state at', page.getByRole('alert'));
+  await see(/Not live. This is the state at.+dashboard is not responding/, page.getByRole('alert'));
   await photograph('disconnected');
 }
 
@@ -166,12 +197,14 @@ async function checkOverview() {
   await see(/Revision 2, deployed by .+: Add the payment provider/, card);
   await see('shop/api:2.0 -> shop/api:2.1', card);
   await see('deploy-failed', card);
+  assert.equal((await card.innerText()).match(/exit\D+1/g).length, 1, 'the failure is stated once');
+  assert.equal(await card.locator('button.primary').textContent(), 'Roll back');
   await see('no suitable node', problem('reports_render'));
   await see(/fake: does not satisfy node.labels.gpu.+not set on the node/, problem('reports_render'));
   assert.equal(await page.locator('.problem .since time').count(), 2);
   await see('cannot be placed', row('reports', 'render'));
   await see('1 of 1 completed', row('reports', 'migrate'));
-  await see('1 failed, 2 healthy, 1 idle', region('shop'));
+  await see('1 failed, 2 converged, 1 idle', region('shop'));
   assert.deepEqual(await page.locator('.stack h3').allTextContents(), ['reports', 'shop', 'demo']);
   assert.equal(await row('shop', 'web').locator('a.port').getAttribute('href'), 'http://127.0.0.1:8080/');
   // The fake engine reports 64 MiB for each task.
@@ -286,8 +319,16 @@ async function stackScenario() {
   await ask('lose the node');
   await link('stackctl').click();
   await see('down', page.locator('.problem').first().and(problem('fake')));
-  await see(/^since /, problem('fake'));
+  await see(/^for \d+ s$/, problem('fake'));
   await see('stackctl node rm fake', problem('fake'));
+  await see('stackctl node add --replace fake HOST', problem('fake').locator('code'));
+  await ask('restart a service');
+  await see('force update', problem('demo_web'));
+  await ask('let time pass');
+  await see('service-down', problem('demo_web'));
+  assert.equal(await button('Roll back', problem('demo_web')).count(), 0, 'undoing a restart repairs nothing');
+  assert.equal((await problem('demo_web').innerText()).match(/no suitable node/gi).length, 1);
+  assert.doesNotMatch(await page.locator('main').innerText(), /`/);
   await photograph('node-down');
   await link('Nodes').click();
   await see('No usage from fake', region('Usage'));
@@ -310,9 +351,76 @@ async function backupScenario() {
   await see('node2, 2 h ago', region('Volumes'));
 }
 
+const banner = page.getByRole('alert');
+const live = () => see(/^Live$/, page.locator('.top'));
+
+/** `began` is a time after which the page cannot have had a confirmation. */
+async function notLive(began, explanation) {
+  await banner.getByText(explanation).waitFor({ timeout: NOTICE_MILLIS });
+  assert.equal(await page.locator('.connection').textContent(), 'Not live');
+  assert.match(await banner.textContent(), /This is the state at .+, \d+ (s|h) ago/);
+  assert.doesNotMatch(await page.locator('body').innerText(), /--stale|Following/);
+  const stateAt = Date.parse(await banner.locator('time').getAttribute('datetime'));
+  assert.ok(stateAt <= began && stateAt > began - NOTICE_MILLIS, `the state is dated ${began - stateAt} ms before the outage`);
+  assert.ok(await button('Scale').isDisabled());
+}
+
+async function checkClusterOutages() {
+  await button('Restart').click();
+  await ask('lose the quorum');
+  await notLive(Date.now(), 'quorum');
+  assert.ok(await button('Restart', dialog).isDisabled());
+  await page.keyboard.press('Escape');
+  await photograph('no-quorum');
+  await ask('end the outage');
+  await live();
+
+  await ask('freeze the manager');
+  const frozenAt = Date.now();
+  await notLive(frozenAt, 'quorum');
+  // A new page gets the server's last snapshot, which is no newer for that.
+  await page.reload();
+  await notLive(frozenAt, 'quorum');
+  await ask('end the outage');
+  await live();
+}
+
+async function checkFrozenServerAndSleep() {
+  relay.freeze();
+  await notLive(Date.now(), 'dashboard is not responding');
+  relay.thaw();
+  await live();
+
+  // During sleep, the clock advances and no timer runs.
+  relay.freeze();
+  const asleepAt = Date.now();
+  await page.evaluate(() => {
+    const { now } = Date;
+    Date.now = () => now() + 2 * 3_600_000;
+  });
+  await notLive(asleepAt, '2 h ago');
+  await photograph('after-sleep');
+  // The browser's clock now differs from the server's, as it can through a forwarded port.
+  relay.thaw();
+  await live();
+}
+
+async function outageScenario() {
+  await page.goto(`${address}#/services/demo_web/logs`);
+  await live();
+  await checkClusterOutages();
+  await checkFrozenServerAndSleep();
+}
+
+async function staleScenario() {
+  await see('2/2', row('demo', 'web'));
+  await see('started with --stale', banner);
+  assert.equal(await page.locator('.connection').textContent(), 'Not live');
+}
+
 try {
   await page.goto(address);
-  await { service: serviceScenario, stack: stackScenario, backup: backupScenario }[scenario]();
+  await { service: serviceScenario, stack: stackScenario, backup: backupScenario, outage: outageScenario, stale: staleScenario }[scenario]();
   assert.deepEqual(errors, []);
 } catch (failure) {
   console.error(errors.join('\n'), await page.locator('body').innerText());

@@ -50,7 +50,8 @@ final class DashboardCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             // Fail here if there is no cluster, rather than serve an empty page.
             var _ = client.nodes();
-            try (var server = DashboardServer.start(port, client, context.clock(), this::run)) {
+            try (var server =
+                    DashboardServer.start(port, client, context.globals().stale, context.clock(), this::run)) {
                 context.printLine(server.address());
                 context.terminal().out().flush();
                 // Block until a signal stops the process.

@@ -8,27 +8,27 @@ import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Stack;
-import io.stackctl.inspect.Fields;
 import io.stackctl.problem.Problem;
-import io.stackctl.template.Json;
-import io.stackctl.template.Value;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Fetches the cluster's state whenever it changes, and shares it among all open dashboard pages. It is idle while it
- * has no subscribers.
+ * Fetches the cluster's state whenever it changes, confirms it regularly, and shares it among all open dashboard
+ * pages. It is idle while it has no subscribers.
  */
 final class ClusterWatch implements AutoCloseable {
     private final ClusterClient client;
     private final InstantSource clock;
-    private final Thread thread;
+    private final Thread refresher;
+    private final Thread listener;
+    private final Semaphore newRevisions = new Semaphore(0);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final ProblemStartTimes problemStartTimes = new ProblemStartTimes();
@@ -36,15 +36,18 @@ final class ClusterWatch implements AutoCloseable {
     private volatile Responses.Tasks tasks = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
     private List<Stack> stacks = List.of();
     private BackupOverview backups = BackupOverview.NONE;
-    private Snapshot latest = new Snapshot(0, "");
+    private Snapshot latest = Snapshot.NONE;
 
-    /** A snapshot of the cluster. {@code number} increases with each snapshot. */
-    record Snapshot(long number, String json) {}
+    /** A snapshot of the cluster. {@code number} increases with each refresh; {@code json} is empty until one succeeds. */
+    record Snapshot(long number, String json, SnapshotAge age) {
+        static final Snapshot NONE = new Snapshot(0, "", SnapshotAge.UNKNOWN);
+    }
 
     ClusterWatch(ClusterClient client, InstantSource clock) {
         this.client = client;
         this.clock = clock;
-        this.thread = Thread.ofVirtual().name("watch").start(this::run);
+        this.refresher = Thread.ofVirtual().name("watch").start(this::run);
+        this.listener = Thread.ofVirtual().name("revisions").start(this::listenForRevisions);
     }
 
     /** The services of the latest snapshot. */
@@ -96,31 +99,61 @@ final class ClusterWatch implements AutoCloseable {
     }
 
     private void run() {
+        Optional<Revision> known = Optional.empty();
+        String json = "";
+        var age = SnapshotAge.UNKNOWN;
+        try {
+            while (true) {
+                awaitSubscriber();
+                newRevisions.drainPermits();
+                long requestedAt = System.nanoTime();
+                var startedAt = clock.instant();
+                try {
+                    Optional<Revision> current = currentRevision();
+                    if (current.isEmpty() || !current.equals(known)) {
+                        fetch();
+                        known = current;
+                    }
+                    // Countdowns and the reachability of managers change without a new revision.
+                    json = snapshot();
+                    age = SnapshotAge.confirmed(startedAt);
+                } catch (ClusterException failure) {
+                    known = Optional.empty();
+                    age = age.withFailure(failure);
+                }
+                publish(json, age);
+                if (newRevisions.tryAcquire(nanosLeft(Limits.REFRESH_INTERVAL, requestedAt), TimeUnit.NANOSECONDS)) {
+                    TimeUnit.NANOSECONDS.sleep(nanosLeft(Limits.MIN_FETCH_INTERVAL, requestedAt));
+                }
+            }
+        } catch (InterruptedException _) {
+            // The dashboard is shutting down.
+        }
+    }
+
+    /** The long poll only hastens a refresh. It confirms nothing, because it keeps waiting when the quorum is lost. */
+    private void listenForRevisions() {
         var known = Revision.ZERO;
         try {
             while (true) {
                 awaitSubscriber();
                 long requestedAt = System.nanoTime();
                 try {
-                    var next = awaitRevision(known);
-                    if (next.compareTo(known) > 0) {
-                        requestedAt = System.nanoTime();
-                        fetch();
-                        known = next;
-                    }
-                    // Countdowns and the reachability of managers change without a new revision, so publish even if
-                    // nothing was fetched.
-                    publish(snapshot());
-                } catch (ClusterException failure) {
-                    known = Revision.ZERO;
-                    publish(errorJson(failure));
+                    known = client.revisions().await(known);
+                    newRevisions.release();
+                    TimeUnit.NANOSECONDS.sleep(nanosLeft(Limits.MIN_FETCH_INTERVAL, requestedAt));
+                } catch (ClusterException _) {
+                    // The next refresh reports the failure.
                     TimeUnit.NANOSECONDS.sleep(Limits.RETRY_DELAY.toNanos());
                 }
-                TimeUnit.NANOSECONDS.sleep(Limits.MIN_FETCH_INTERVAL.toNanos() - (System.nanoTime() - requestedAt));
             }
         } catch (InterruptedException _) {
             // The dashboard is shutting down.
         }
+    }
+
+    private static long nanosLeft(Duration interval, long startNanos) {
+        return interval.toNanos() - (System.nanoTime() - startNanos);
     }
 
     private void fetch() throws ClusterException, InterruptedException {
@@ -157,10 +190,10 @@ final class ClusterWatch implements AutoCloseable {
         }
     }
 
-    /** Waits for a new revision. Falls back to polling if the manager is too old to report changes, or refuses to. */
-    private Revision awaitRevision(Revision known) throws ClusterException, InterruptedException {
+    /** Like every read, this needs a quorum. Returns empty if the manager is too old to report revisions, or refuses to. */
+    private Optional<Revision> currentRevision() throws ClusterException, InterruptedException {
         try {
-            return client.revisions().await(known);
+            return Optional.of(client.revisions().await(Revision.ZERO));
         } catch (ClusterException failure) {
             if (failure.reason() != ClusterException.Reason.OTHER
                     && failure.reason() != ClusterException.Reason.NO_CLUSTER
@@ -168,25 +201,15 @@ final class ClusterWatch implements AutoCloseable {
                     && failure.reason() != ClusterException.Reason.REFUSED) {
                 throw failure;
             }
-            TimeUnit.NANOSECONDS.sleep(Limits.RETRY_DELAY.toNanos());
-            return new Revision(known.value() + 1);
+            return Optional.empty();
         }
     }
 
-    private static String errorJson(ClusterException failure) {
-        return Json.compact(new Fields()
-                .put("problem", Value.of(String.valueOf(failure.getMessage())))
-                .put("refused", Value.of(failure.reason() == ClusterException.Reason.REFUSED))
-                .value());
-    }
-
-    private void publish(String json) {
+    private void publish(String json, SnapshotAge age) {
         lock.lock();
         try {
-            if (!json.equals(latest.json())) {
-                latest = new Snapshot(latest.number() + 1, json);
-                changed.signalAll();
-            }
+            latest = new Snapshot(latest.number() + 1, json, age);
+            changed.signalAll();
         } finally {
             lock.unlock();
         }
@@ -194,6 +217,7 @@ final class ClusterWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
+        refresher.interrupt();
+        listener.interrupt();
     }
 }

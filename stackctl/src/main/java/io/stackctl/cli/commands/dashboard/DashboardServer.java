@@ -33,6 +33,8 @@ public final class DashboardServer implements AutoCloseable {
     private final HttpServer server;
     private final RequestGuard guard;
 
+    private final boolean staleReads;
+    private final InstantSource clock;
     private final CommandRunner commands;
     private final ClusterWatch watch;
     private final DetailQueries details;
@@ -51,10 +53,13 @@ public final class DashboardServer implements AutoCloseable {
         Result run(List<String> line);
     }
 
-    private DashboardServer(HttpServer server, ClusterClient client, InstantSource clock, CommandRunner commands) {
+    private DashboardServer(
+            HttpServer server, ClusterClient client, boolean staleReads, InstantSource clock, CommandRunner commands) {
         this.server = server;
         this.guard = RequestGuard.forPort(server.getAddress().getPort());
 
+        this.staleReads = staleReads;
+        this.clock = clock;
         this.commands = commands;
         this.watch = new ClusterWatch(client, clock);
         this.details = new DetailQueries(client, clock);
@@ -69,12 +74,14 @@ public final class DashboardServer implements AutoCloseable {
      *
      * @param port the port, or 0 for any free port
      * @param client the cluster connection, which the caller closes
+     * @param staleReads whether the client reads without a quorum, so that its state is never known to be current
      */
-    public static DashboardServer start(int port, ClusterClient client, InstantSource clock, CommandRunner commands)
+    public static DashboardServer start(
+            int port, ClusterClient client, boolean staleReads, InstantSource clock, CommandRunner commands)
             throws IOException {
         var loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         var http = HttpServer.create(new InetSocketAddress(loopback, port), 0);
-        var dashboard = new DashboardServer(http, client, clock, commands);
+        var dashboard = new DashboardServer(http, client, staleReads, clock, commands);
         http.setExecutor(dashboard.executor);
         http.createContext("/", dashboard::handle);
         http.start();
@@ -102,7 +109,11 @@ public final class DashboardServer implements AutoCloseable {
             try {
                 route(exchange, path.get());
             } catch (ClusterException failure) {
-                send(exchange, 502, TEXT, failure.getMessage() + "\n");
+                if (SnapshotAge.isOutage(failure)) {
+                    send(exchange, 503, TEXT, "the cluster did not respond\n");
+                } else {
+                    send(exchange, 502, TEXT, failure.getMessage() + "\n");
+                }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -192,15 +203,16 @@ public final class DashboardServer implements AutoCloseable {
     private void streamSnapshots(EventStream stream) throws IOException, InterruptedException {
         watch.subscribe();
         try {
-            long seen = 0;
+            var openedAt = clock.instant();
+            var sent = ClusterWatch.Snapshot.NONE;
             while (true) {
-                var snapshot = watch.awaitSnapshot(seen, Limits.HEARTBEAT_INTERVAL);
-                if (snapshot.isPresent()) {
-                    stream.send(snapshot.get().json());
-                    seen = snapshot.get().number();
-                } else {
-                    stream.sendHeartbeat();
+                var snapshot =
+                        watch.awaitSnapshot(sent.number(), Limits.AGE_INTERVAL).orElse(sent);
+                if (!snapshot.json().equals(sent.json())) {
+                    stream.send(snapshot.json());
                 }
+                stream.send("age", snapshot.age().json(openedAt, clock.instant(), staleReads));
+                sent = snapshot;
             }
         } finally {
             watch.unsubscribe();

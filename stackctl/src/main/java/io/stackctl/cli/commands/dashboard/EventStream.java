@@ -24,6 +24,10 @@ final class EventStream implements AutoCloseable {
         write("data: " + data + "\n\n");
     }
 
+    void send(String type, String data) throws IOException {
+        write("event: " + type + "\ndata: " + data + "\n\n");
+    }
+
     /** Sends a heartbeat, which fails if the page was closed. */
     void sendHeartbeat() throws IOException {
         write(":\n\n");

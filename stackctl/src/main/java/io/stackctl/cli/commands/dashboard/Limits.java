@@ -9,10 +9,16 @@ final class Limits {
     /** The minimum interval between fetches of the cluster's state. People cannot read faster updates. */
     static final Duration MIN_FETCH_INTERVAL = Duration.ofMillis(500);
 
+    /** How often an unchanged state is confirmed. It must be well below {@code LIVE_MILLIS} in connection.js. */
+    static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
+
+    /** How often a page is told the age of its state, which also shows that the dashboard is running. */
+    static final Duration AGE_INTERVAL = Duration.ofSeconds(1);
+
     /** The delay before retrying a manager that did not respond. */
     static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
-    /** The heartbeat interval on an idle stream, which detects closed pages. */
+    /** The heartbeat interval on an idle log stream, which detects closed pages. */
     static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
 
     /** The maximum number of concurrent page and log streams. */

@@ -73,6 +73,7 @@ final class ServiceFields {
                 .put("canary", Value.of(service.service().canary().isPresent()))
                 .put("reverting", Value.of(isRollingBack(service.service().progress())))
                 .put("undo", Value.of(rollbackScope(service.service(), stack)))
+                .put("onlyRestarted", Value.of(tasks.wasOnlyRestarted(service)))
                 .put("rollout", Value.of(rollout.state()))
                 .put("why", Value.of(rollout.reason()))
                 .put(

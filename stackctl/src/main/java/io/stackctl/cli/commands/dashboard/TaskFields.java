@@ -87,6 +87,17 @@ final class TaskFields {
                         .isEmpty();
     }
 
+    /** Whether only a restart separates the service from the tasks that it replaced last. */
+    boolean wasOnlyRestarted(ServiceState service) {
+        return service.tasks().stream()
+                .filter(task -> isOutdated(service, task))
+                .max(Comparator.comparing(Task::creationOrder))
+                .map(task -> response.specs().get(task.spec()))
+                .map(spec -> spec.withForceUpdate(service.spec().forceUpdate()))
+                .filter(service.spec()::keepsTasksOf)
+                .isPresent();
+    }
+
     /** Falls back to the service's current spec if the response does not list the task's spec separately. */
     String image(ServiceState service, Task task) {
         return Cells.withoutDigestIfTagged(response.specs()

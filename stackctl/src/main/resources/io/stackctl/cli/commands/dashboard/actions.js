@@ -1,4 +1,5 @@
 // The actions on services and stacks. Each is confirmed in a dialog, which also shows its error.
+import { useConnected } from './connection.js';
 import { Fragment, createContext, h, useContext, useEffect, useLayoutEffect, useRef, useState } from './dom.js';
 import { count } from './format.js';
 import { useCluster } from './model.js';
@@ -74,13 +75,14 @@ const ActionContext = createContext();
 
 /** Renders nothing if the role does not permit changes. */
 export function ActionButton({ action, primary, label }) {
-  const { open, offline } = useContext(ActionContext);
+  const open = useContext(ActionContext);
+  const connected = useConnected();
   if (useCluster().readOnly) return null;
-  return h('button', { type: 'button', class: primary && 'primary', disabled: offline, onClick: () => open(action) }, label ?? action.label);
+  return h('button', { type: 'button', class: primary && 'primary', disabled: !connected, onClick: () => open(action) }, label ?? action.label);
 }
 
 /** Provides the dialog and the notice for the buttons inside it. They outlive a button that the action removes. */
-export function Actions({ offline, children }) {
+export function Actions({ children }) {
   const [action, setAction] = useState();
   const [notice, setNotice] = useState();
   useEffect(() => {
@@ -91,7 +93,7 @@ export function Actions({ offline, children }) {
     setNotice();
     setAction(next);
   };
-  return h(ActionContext.Provider, { value: { open, offline } },
+  return h(ActionContext.Provider, { value: open },
     children,
     action && h(Confirmation, { action, onDone: text => setNotice({ text }), onClose: () => setAction() }),
     h('div.notices', { role: 'status' }, notice && h('p.notice', notice.text)));
@@ -103,6 +105,7 @@ function replicasError(text) {
 }
 
 function Confirmation({ action, onDone, onClose }) {
+  const connected = useConnected();
   const dialog = useRef();
   const scales = action.replicas !== undefined;
   const [replicas, setReplicas] = useState(String(action.replicas));
@@ -142,8 +145,9 @@ function Confirmation({ action, onDone, onClose }) {
           onInput: event => setReplicas(event.target.value),
         })),
         h('p.invalid', { id: 'replicas-error', 'aria-live': 'polite' }, invalid)),
+      !connected && h('p.invalid', 'Wait until the dashboard is connected again.'),
       error && h('pre.error', { role: 'alert' }, error),
       h('div.buttons',
         h('button', { type: 'button', disabled: running, onClick: () => dialog.current.close() }, 'Cancel'),
-        h('button.primary', { type: 'submit', 'aria-disabled': running || Boolean(invalid) }, running ? 'Working…' : action.label))));
+        h('button.primary', { type: 'submit', disabled: !connected, 'aria-disabled': running || Boolean(invalid) }, running ? 'Working…' : action.label))));
 }

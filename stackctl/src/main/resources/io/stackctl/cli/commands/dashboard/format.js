@@ -13,13 +13,18 @@ export function bytes(number) {
   return `${Number((number / 1024 ** power).toPrecision(4)).toLocaleString('en', { maximumFractionDigits: 1 })} ${units[power]}`;
 }
 
+/** Such as "5 min". */
+export function duration(start, end) {
+  const seconds = Math.max(1, (end - start) / 1000);
+  const [size, unit] = [[86400, 'd'], [3600, 'h'], [60, 'min'], [1, 's']].find(([least]) => seconds >= least);
+  return `${Math.floor(seconds / size)} ${unit}`;
+}
+
 /** Such as "5 min ago" or "in 3 h". */
 export function relative(time, now) {
   const seconds = Math.abs(time - now) / 1000;
   if (seconds < 10) return time > now + 2000 ? 'in a moment' : 'just now';
-  const [size, unit] = [[86400, 'd'], [3600, 'h'], [60, 'min'], [1, 's']].find(([least]) => seconds >= least);
-  const span = `${Math.floor(seconds / size)} ${unit}`;
-  return time > now ? `in ${span}` : `${span} ago`;
+  return time > now ? `in ${duration(now, time)}` : `${duration(time, now)} ago`;
 }
 
 const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium', hourCycle: 'h23' });

@@ -35,11 +35,11 @@ function nodeHealth(node, problems) {
   return health('ok', 'ready');
 }
 
-/** A stack is as healthy as its least healthy service. */
+/** A stack has the state of its worst service. It is never called healthy, because a service may have no health check. */
 function stackHealth(services) {
   if (!services.length) return { level: 'idle', state: 'no services' };
   const { health } = services.reduce((worst, service) => (rank(service) < rank(worst) ? service : worst));
-  return health.level === 'ok' ? { level: 'ok', state: 'healthy' } : health;
+  return health.level === 'ok' ? { level: 'ok', state: 'converged' } : health;
 }
 
 export function groupBy(items, field) {
@@ -66,7 +66,7 @@ function assignProblems({ problems, nodes, services }) {
 
 /** A service's own state is more specific than its problems, so it stays unless it would hide them. */
 function serviceHealth(service, problems) {
-  return problems.length && !needsAttention(service) ? { ...service.health, ...problemHealth(problems) } : service.health;
+  return problems.length && !needsAttention(service) ? { ...service.health, ...problemHealth(problems), fromProblems: true } : service.health;
 }
 
 function otherProblem(problem, backups) {

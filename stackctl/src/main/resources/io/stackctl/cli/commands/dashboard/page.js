@@ -2,12 +2,12 @@
 'use strict';
 
 import { Actions } from './actions.js';
-import { Fragment, h, render, useLayoutEffect, useRef } from './dom.js';
-import { clock } from './format.js';
+import { ConnectedContext, useClusterStream } from './connection.js';
+import { h, render, useLayoutEffect, useRef } from './dom.js';
+import { clock, duration } from './format.js';
 import { ClusterContext, needsAttention } from './model.js';
-import { Missing } from './parts/basics.js';
+import { Missing, Time, withCode } from './parts/basics.js';
 import { nodesUrl, overviewUrl, useRoute } from './routes.js';
-import { useClusterStream } from './server.js';
 import { NodeView, NodesView } from './views/node.js';
 import { Overview } from './views/overview.js';
 import { ServiceView } from './views/service.js';
@@ -23,9 +23,29 @@ function view([kind, name, tab, task]) {
   return h(Missing, { title: 'Page not found' }, 'The dashboard has no page at this URL.');
 }
 
-function TopBar({ route, cluster, problem, failure }) {
+function connectionLabel({ cluster, connected, problem, refused, staleReads }) {
+  if (problem) return ['failed', refused ? 'Access refused' : 'Not live'];
+  if (!connected) return ['idle', 'Connecting'];
+  if (staleReads) return ['warning', 'Not live'];
+  return ['ok', cluster.readOnly ? 'Live, read-only' : 'Live'];
+}
+
+function stateAge({ cluster, confirmedAt, staleReads }) {
+  if (!cluster) return 'Cannot load the cluster.';
+  if (staleReads) return 'Not live. The age of this state is unknown.';
+  const age = h(Time, { at: confirmedAt, format: duration, every: 1000 });
+  // A screen reader should not repeat the alert every second.
+  return [`Not live. This is the state at ${clock(confirmedAt)}, `, h('span', { 'aria-live': 'off' }, age), ' ago.'];
+}
+
+function Banner({ stream }) {
+  const cause = stream.problem ?? (stream.staleReads && 'The dashboard was started with `--stale`, so no quorum confirms it.');
+  return cause && h('div.banner', { role: 'alert' }, h('div.width', h('strong', stateAge(stream)), ' ', withCode(cause)));
+}
+
+function TopBar({ route, stream, stream: { cluster } }) {
   const trouble = cluster ? [...cluster.services, ...cluster.nodes, ...cluster.otherProblems].filter(needsAttention).length : 0;
-  const [level, state] = problem ? ['failed', failure] : cluster ? ['ok', cluster.readOnly ? 'Live, read-only' : 'Live'] : ['idle', 'Connecting'];
+  const [level, state] = connectionLabel(stream);
   return h('header.top', h('div.width',
     h('a.brand', { href: overviewUrl, 'aria-label': 'stackctl' }, h('img', { src: 'icon.svg', alt: '' }), h('span', 'stackctl')),
     h('nav', { 'aria-label': 'Main' },
@@ -37,8 +57,8 @@ function TopBar({ route, cluster, problem, failure }) {
 
 function App() {
   const route = useRoute();
-  const { cluster, problem, refused, lostAt } = useClusterStream();
-  const failure = refused ? 'Access refused' : 'Disconnected';
+  const stream = useClusterStream();
+  const { cluster, connected, problem } = stream;
   const main = useRef();
   // Changing the tab of a page keeps the scroll position and the focus.
   const page = [route[0], route[1], route[3]].join('/');
@@ -49,12 +69,11 @@ function App() {
     scrollTo(0, 0);
     main.current.focus({ preventScroll: true });
   }, [page]);
-  return h(Fragment,
-    h(TopBar, { route, cluster, problem, failure }),
-    problem && h('div.banner', { role: 'alert' }, h('div.width',
-      h('strong', cluster ? `${failure}. This is the state at ${clock(lostAt)}.` : 'Cannot load the cluster.'), ' ', problem)),
-    h(Actions, { offline: Boolean(problem) },
-      h('main.width', { ref: main, tabIndex: -1, class: problem && 'stale' },
+  return h(ConnectedContext.Provider, { value: connected },
+    h(TopBar, { route, stream }),
+    h(Banner, { stream }),
+    h(Actions,
+      h('main.width', { ref: main, tabIndex: -1, class: !connected && 'stale' },
         cluster
           ? h(ClusterContext.Provider, { value: cluster }, view(route))
           : h('p.empty', problem ? 'The dashboard keeps trying to connect.' : 'Loading…'))));

@@ -30,6 +30,7 @@ final class Dashboard implements AutoCloseable {
     private final ProcessCluster cluster;
     private final ReportedRole role = new ReportedRole();
     private final List<BackupStatus> backups = new CopyOnWriteArrayList<>();
+    private final ManagerOutage outage = new ManagerOutage();
     private final ClusterClient client;
     private final DashboardServer server;
 
@@ -39,13 +40,18 @@ final class Dashboard implements AutoCloseable {
 
     /** {@code refused} names the gRPC methods for which the dashboard's connection has no permission. */
     Dashboard(Path directory, Set<String> refused) throws Exception {
+        this(directory, refused, false);
+    }
+
+    Dashboard(Path directory, Set<String> refused, boolean staleReads) throws Exception {
         this.directory = directory;
         cluster = new ProcessCluster(directory);
         cluster.upgradeAgent();
         cluster.engine().addImage("app:1");
         cluster.engine().addImage("app:2");
-        client = ClusterClient.over(cluster.channel(new RefusedCalls(refused), role, new ReportedBackups(backups)));
-        server = DashboardServer.start(0, client, InstantSource.system(), line -> {
+        client = ClusterClient.over(
+                cluster.channel(new RefusedCalls(refused), role, new ReportedBackups(backups), outage));
+        server = DashboardServer.start(0, client, staleReads, InstantSource.system(), line -> {
             var run = ProcessRun.of(cluster, line.toArray(String[]::new));
             return new DashboardServer.CommandRunner.Result(run.code(), run.out() + run.err());
         });
@@ -124,6 +130,10 @@ final class Dashboard implements AutoCloseable {
         assertThat(run.code()).as(String.join(" ", line) + "\n" + run.err()).isZero();
     }
 
+    ManagerOutage outage() {
+        return outage;
+    }
+
     ProcessCluster cluster() {
         return cluster;
     }
@@ -134,6 +144,7 @@ final class Dashboard implements AutoCloseable {
 
     @Override
     public void close() {
+        outage.end();
         server.close();
         client.close();
         cluster.close();

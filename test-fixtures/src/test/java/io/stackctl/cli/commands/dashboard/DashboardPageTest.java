@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,8 @@ class DashboardPageTest {
                                 .hasSize(3);
                         dashboard.cluster().loseNode();
                     }
+                    case "restart a service" -> dashboard.good("service", "update", "--detach", "--force", "demo_web");
+                    case "let time pass" -> dashboard.cluster().skipTime(Duration.ofMinutes(20));
                     default -> throw new AssertionError(request);
                 }
             });
@@ -95,6 +98,29 @@ class DashboardPageTest {
                     "shop",
                     "{services: {db: {image: 'app:1', volumes: ['data:/data']}}, volumes: {data: {x-standby: {lease: false}}}}");
             browse(dashboard, "backup", request -> {
+                throw new AssertionError(request);
+            });
+        }
+    }
+
+    @Test
+    void thePageIsLiveOnlyWhileTheClusterConfirmsItsState() throws Exception {
+        try (var dashboard = new Dashboard(directory)) {
+            browse(dashboard, "outage", request -> {
+                switch (request) {
+                    case "lose the quorum" -> dashboard.outage().loseQuorum();
+                    case "freeze the manager" -> dashboard.outage().freeze();
+                    case "end the outage" -> dashboard.outage().end();
+                    default -> throw new AssertionError(request);
+                }
+            });
+        }
+    }
+
+    @Test
+    void staleReadsAreNeverLive() throws Exception {
+        try (var dashboard = new Dashboard(directory, Set.of(), true)) {
+            browse(dashboard, "stale", request -> {
                 throw new AssertionError(request);
             });
         }

@@ -21,14 +21,17 @@ export function NodeLink({ id, name }) {
 
 export const commaSeparated = items => items.flatMap((item, index) => (index ? [', ', item] : [item]));
 
+/** Messages mark commands with backticks. */
+export const withCode = text => text && text.split(/`([^`]+)`/).map((part, index) => (index % 2 ? h('code', part) : part));
+
 /** A time relative to now, with the exact time as its tooltip. */
-export function Time({ at }) {
+export function Time({ at, format = relative, every = CLOCK_MILLIS }) {
   const [, tick] = useState();
   useEffect(() => {
-    const timer = setInterval(() => tick({}), CLOCK_MILLIS);
+    const timer = setInterval(() => tick({}), every);
     return () => clearInterval(timer);
-  }, []);
-  return h('time', { dateTime: new Date(at).toISOString(), title: dateTime(at) }, relative(at, Date.now()));
+  }, [every]);
+  return h('time', { dateTime: new Date(at).toISOString(), title: dateTime(at) }, format(at, Date.now()));
 }
 
 export function useTitle(title) {

@@ -1,4 +1,5 @@
 // A live log with search, pause and a filter by task.
+import { useConnected } from '../connection.js';
 import { h, useEffect, useLayoutEffect, useRef, useState } from '../dom.js';
 import { clock, count, naturally, withoutColors } from '../format.js';
 import { useCluster } from '../model.js';
@@ -93,7 +94,8 @@ export function Logs({ source, tasks }) {
     following.current = true;
   };
 
-  const progress = frozen ? `Paused, ${count(live.received - frozen.received, 'new line')}` : live.ended ? 'The log has ended' : 'Following';
+  const activity = useConnected() ? 'Following' : 'Not live';
+  const progress = frozen ? `Paused, ${count(live.received - frozen.received, 'new line')}` : live.ended ? 'The log has ended' : activity;
   return h('section.card.logs', { 'aria-label': 'Logs' },
     h('header',
       h('input', { type: 'search', 'aria-label': 'Search the log', placeholder: 'Search the log', value: search, onInput: event => setSearch(event.target.value) }),

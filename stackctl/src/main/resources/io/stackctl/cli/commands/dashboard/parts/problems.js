@@ -1,11 +1,11 @@
 // Cards for the services, nodes and backups that need attention: what is wrong, why, and what to do.
 import { ActionButton, abort, promote, resume, rollBack } from '../actions.js';
 import { Fragment, h, useState } from '../dom.js';
-import { count, join, withoutColors } from '../format.js';
+import { count, duration, join, withoutColors } from '../format.js';
 import { groupBy, needsAttention, troubleFirst, useCluster } from '../model.js';
 import { nodeUrl, serviceUrl, taskUrl } from '../routes.js';
 import { useQuery } from '../server.js';
-import { Badge, NodeLink, Time, commaSeparated } from './basics.js';
+import { Badge, NodeLink, Time, commaSeparated, withCode } from './basics.js';
 import { Change } from './revisions.js';
 import { Replicas, Versions, betweenVersions } from './services.js';
 
@@ -15,12 +15,35 @@ const FIRST_CARDS = 5;
 const MOST_LISTED = 8;
 const PLACEMENT_MILLIS = 10_000;
 
-/** Entries of the cluster's list of problems, which webhooks, doctor and the metrics report too. */
-const Findings = ({ problems }) => problems.map(({ key, kind, message, remedy }) => h('div.finding', { key },
-  h('p', h('code', kind), ' ', message),
-  remedy && h('p.faint', `Fix: ${remedy}`)));
+/** The kinds of problem that one failing task raises together, the most specific first. */
+const SYMPTOMS = ['deploy-failed', 'crash-loop', 'job-failed', 'service-down', 'service-degraded'];
+/** The states of a service whose reason is also the text of a problem of this kind. */
+const KIND_OF_STATE = { QUARANTINED: 'quarantined', CANNOT_START: 'volume-wait' };
 
-export const Since = ({ at }) => at && h('span.faint.since', 'since ', h(Time, { at }));
+const Fix = ({ remedy }) => remedy && h('p.faint', 'Fix: ', withCode(remedy));
+
+/** Entries of the cluster's list of problems, which webhooks, doctor and the metrics report too. */
+const Findings = ({ problems }) => problems.map(({ key, message, remedy }) => h('div.finding', { key },
+  h('p', withCode(message)),
+  h(Fix, { remedy })));
+
+/** Symptoms usually repeat the card's reason. They are folded and not dropped, because one can have another cause. */
+const Symptoms = ({ problems }) => problems.length > 0 && h('details.faint',
+  h('summary', `Reported as ${problems.map(({ kind }) => kind).join(', ')}`),
+  h(Findings, { problems }));
+
+/** Divides what is known about a service so that its card states each failure once. */
+function explain({ health, problems }) {
+  const causes = problems.filter(({ kind }) => !SYMPTOMS.includes(kind));
+  const symptoms = SYMPTOMS.flatMap(kind => problems.filter(problem => problem.kind === kind));
+  const reason = causes.some(({ kind }) => kind === KIND_OF_STATE[health.code]) ? '' : health.reason;
+  if (causes.length) return { reason, stated: causes, folded: symptoms };
+  if (health.fromProblems) return { stated: symptoms.slice(0, 1), folded: symptoms.slice(1) };
+  if (health.level === 'held') return { reason, stated: symptoms.slice(0, 1), folded: symptoms.slice(1) };
+  return { reason, remedy: symptoms[0]?.remedy, stated: [], folded: symptoms };
+}
+
+export const Since = ({ at }) => at && h('span.faint.since', 'for ', h(Time, { at, format: duration }));
 
 /** The nodes that cannot take the service's task, grouped by reason. */
 function Rejections({ service }) {
@@ -29,7 +52,7 @@ function Rejections({ service }) {
   const more = items => items.length > MOST_LISTED && ` and ${items.length - MOST_LISTED} more`;
   return groups.length > 0 && h('ul.rejections', { 'aria-label': 'Nodes that cannot run it' },
     groups.slice(0, MOST_LISTED).map(([reason, nodes]) => h('li', { key: reason },
-      commaSeparated(nodes.slice(0, MOST_LISTED).map(({ node }) => h(NodeLink, { id: node }))), more(nodes), `: ${reason}`)),
+      commaSeparated(nodes.slice(0, MOST_LISTED).map(({ node }) => h(NodeLink, { id: node }))), more(nodes), ': ', withCode(reason))),
     more(groups) && h('li.faint', more(groups)));
 }
 
@@ -51,7 +74,13 @@ function Excerpt({ id }) {
   return h('p.faint', data ? 'The task wrote no log.' : 'Loading the log…');
 }
 
-/** The actions that resolve the service's state. The first is the recommended one. */
+/** Undoing a restart only replaces the tasks once more. */
+const undoesOnlyRestart = service => service.undo === 'service' && service.onlyRestarted;
+
+/** Until an update has failed, the trouble may have another cause, such as a node that is down. */
+export const recommendsRollback = service => service.rollout === 'paused' && service.health.level === 'failed' && !undoesOnlyRestart(service);
+
+/** The actions that may resolve the service's state, the most likely first. */
 export function remedies(service, stack) {
   const { level, code } = service.health;
   const rollback = service.undo ? [rollBack(service, stack)] : [];
@@ -60,26 +89,29 @@ export function remedies(service, stack) {
   }
   if (level === 'held') return [resume(service), ...rollback];
   if (code === 'ROLLBACK_FAILED') return [resume(service)];
+  if (undoesOnlyRestart(service)) return service.rollout === 'paused' ? [resume(service)] : [];
   // Without a rollout in progress, the previous version is not known to be better.
   return needsAttention(service) && ['updating', 'paused'].includes(service.rollout) ? rollback : [];
 }
 
 /** `own` is set on the service's own page, whose heading already has its name. */
 export function ServiceProblem({ service, own }) {
-  const { level, state, reason, task, since, unschedulable } = service.health;
+  const { level, state, task, since, unschedulable } = service.health;
+  const { reason, remedy, stated, folded } = explain(service);
   const actions = remedies(service, useCluster().stack(service.stack));
   const versions = betweenVersions(service);
   return h('article.card.problem', { class: level, 'aria-label': service.name },
     h('header',
       h('div.title',
         own ? h('h2.sentence', state) : [h('h3', h('a', { href: serviceUrl(service.name) }, service.name)), h(Badge, { health: service.health })],
-        !versions && h('span.faint', h(Replicas, { service })),
-        h(Since, { at: since })),
-      h('div.buttons', actions.map((action, index) => h(ActionButton, { key: action.label, action, primary: !index })))),
+        h(Since, { at: since }),
+        !versions && h('span.faint', h(Replicas, { service }))),
+      h('div.buttons', actions.map((action, index) => h(ActionButton, { key: action.label, action, primary: !index && (level === 'held' || recommendsRollback(service)) })))),
     h('div.body',
       versions && h(Versions, { service }),
       h('div.cause',
-        reason && h('p.reason', reason),
+        reason && h('p.reason', withCode(reason)),
+        h(Findings, { problems: stated }),
         (service.health.code === 'CANNOT_BE_PLACED' || unschedulable) && h(Rejections, { service }),
         level === 'held' && service.canary && h('p.faint', 'Both versions receive traffic until you promote or abort the release.'),
         task && h(Fragment,
@@ -87,16 +119,17 @@ export function ServiceProblem({ service, own }) {
           task.hasLog && h(Excerpt, { id: task.id }),
           h('a', { href: taskUrl(service.name, task.id) }, `Open task ${task.name}`)),
         service.rollout && needsAttention(service) && h(LastUpdate, { service }))),
-    h(Findings, { problems: service.problems }));
+    h(Fix, { remedy }),
+    h(Symptoms, { problems: folded }));
 }
 
 export const NodeProblem = ({ node }) => h('article.card.problem', { class: node.health.level, 'aria-label': node.name },
   h('header', h('div.title',
     h('h3', 'Node ', h('a', { href: nodeUrl(node.id) }, node.name)),
     h(Badge, { health: node.health }),
-    h('span.faint', count(node.tasks.length, 'task')),
-    h(Since, { at: node.health.since }))),
-  node.health.reason && h('div.body', h('p.reason', node.health.reason)),
+    h(Since, { at: node.health.since }),
+    h('span.faint', count(node.tasks.length, 'task')))),
+  node.health.reason && h('div.body', h('p.reason', withCode(node.health.reason))),
   h(Findings, { problems: node.problems }));
 
 const OtherProblem = ({ problem, problem: { name, health, backup } }) => h('article.card.problem', { class: health.level, 'aria-label': name },

@@ -24,7 +24,7 @@ function Revision({ stack, revision, current }) {
       h('div',
         h('div.title',
           h('h3', `Revision ${revision.Revision}`),
-          h(Badge, { health: { level: LEVELS[state] ?? 'idle', state } }),
+          h(Badge, { health: { level: LEVELS[state] ?? 'idle', state: state === 'settled' ? 'converged' : state } }),
           current && h('span.tag', 'current'),
           revision.Message && h('span', revision.Message)),
         h('p.faint', join(revision.Who, revision.Git, remark, ' '), h(Time, { at: Date.parse(revision.At) }))),

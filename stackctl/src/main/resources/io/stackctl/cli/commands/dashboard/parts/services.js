@@ -6,14 +6,14 @@ import { serviceUrl } from '../routes.js';
 import { Badge, Table, Time, commaSeparated } from './basics.js';
 import { usageColumns } from './usage.js';
 
-const LEVEL_WORDS = { failed: 'failed', warning: 'degraded', held: 'on hold', busy: 'in progress', ok: 'healthy', idle: 'idle' };
+const LEVEL_WORDS = { failed: 'failed', warning: 'degraded', held: 'on hold', busy: 'in progress', ok: 'converged', idle: 'idle' };
 const TLS_PORTS = [443, 8443];
 
 const byLevel = services => LEVELS
   .map(level => [level, services.filter(service => service.health.level === level).length])
   .filter(([, number]) => number);
 
-/** Such as "1 failed, 3 healthy". */
+/** Such as "1 failed, 3 converged". */
 export const healthSummary = services => byLevel(services).map(([level, number]) => `${number} ${LEVEL_WORDS[level]}`).join(', ');
 
 export const HealthBar = ({ services }) => h('div.bar.split', { 'aria-hidden': true },

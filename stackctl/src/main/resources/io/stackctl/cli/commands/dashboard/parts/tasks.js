@@ -2,7 +2,7 @@
 import { h, useState } from '../dom.js';
 import { join } from '../format.js';
 import { taskUrl } from '../routes.js';
-import { Badge, NodeLink, Table, Time } from './basics.js';
+import { Badge, NodeLink, Table, Time, withCode } from './basics.js';
 import { usageColumns } from './usage.js';
 
 const LEVELS = { running: 'ok', starting: 'busy', waiting: 'warning', stopping: 'idle', unknown: 'failed', failed: 'failed', ended: 'idle' };
@@ -23,8 +23,8 @@ export function TaskTable({ tasks, usage, empty, withoutNode }) {
       { title: 'Task', kind: 'name', cell: task => [h('a', { href: taskUrl(task.service, task.id) }, task.name), task.outdated && h('span.tag', 'outdated')] },
       { title: 'State', kind: 'state', cell: task => h(Badge, { health: taskHealth(task) }) },
       ...(withoutNode ? [] : [{ title: 'Node', kind: 'short', cell: task => task.node && h(NodeLink, { id: task.node }) }]),
-      { title: 'Since', kind: 'short', cell: task => h(Time, { at: task.since }) },
-      { title: 'Details', kind: 'wide', cell: task => task.why },
+      { title: 'Changed', kind: 'short', cell: task => h(Time, { at: task.since }) },
+      { title: 'Details', kind: 'wide', cell: task => withCode(task.why) },
       ...(usage ? usageColumns(usage, task => `task/${task.id}`) : []),
     ],
   });

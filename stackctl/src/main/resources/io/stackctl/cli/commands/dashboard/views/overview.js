@@ -20,7 +20,7 @@ function headline({ services, nodes, otherProblems }) {
   }
   const busy = services.filter(service => service.health.level === 'busy').length;
   if (busy) return `${count(busy, 'service')} ${busy === 1 ? 'is' : 'are'} changing`;
-  return services.length ? 'Everything is healthy' : 'The cluster is ready';
+  return services.length ? 'All services have converged' : 'The cluster is ready';
 }
 
 const StackCard = ({ stack, services, usage }) => h('section.card.stack', { 'aria-label': stack.name || 'Standalone services' },

@@ -6,7 +6,7 @@ import { needsAttention, useCluster } from '../model.js';
 import { Facts, Heading, Loaded, Missing, Panel, Tabs, Time } from '../parts/basics.js';
 import { Events } from '../parts/events.js';
 import { Logs } from '../parts/logs.js';
-import { ServiceProblem, remedies } from '../parts/problems.js';
+import { ServiceProblem, recommendsRollback, remedies } from '../parts/problems.js';
 import { Networks, Schedules, Volumes } from '../parts/resources.js';
 import { Revisions } from '../parts/revisions.js';
 import { Ports, Replicas, betweenVersions } from '../parts/services.js';
@@ -70,7 +70,7 @@ export function ServiceView({ name, tab }) {
     },
     service.scales && h(ActionButton, { action: scale(service) }),
     h(ActionButton, { action: restart(service) }),
-    service.undo && !offered && h(ActionButton, { action: rollBack(service, stack), primary: service.health.code === 'UPDATE_FAILED' })),
+    service.undo && !offered && h(ActionButton, { action: rollBack(service, stack), primary: recommendsRollback(service) })),
     h(Tabs, { tabs, current, url: other => serviceUrl(name, other) }),
     current === '' && h(Summary, { service }),
     current === 'logs' && h(Logs, { source: { of: name }, tasks: service.tasks }),

@@ -1,7 +1,7 @@
 // The page of a task, which may have ended.
 import { Fragment, h } from '../dom.js';
 import { useCluster } from '../model.js';
-import { Facts, Heading, Loaded, Missing, NodeLink, Panel, ServiceLink, Time } from '../parts/basics.js';
+import { Facts, Heading, Loaded, Missing, NodeLink, Panel, ServiceLink, Time, withCode } from '../parts/basics.js';
 import { Events } from '../parts/events.js';
 import { Logs } from '../parts/logs.js';
 import { Since } from '../parts/problems.js';
@@ -21,7 +21,7 @@ function Task({ task, service, alive }) {
   return h(Fragment,
     h(Heading, { trail: [...stackTrail, [service.short, serviceUrl(service.name)]], kind: 'Task', title: task.name, health }),
     task.why && h('article.card.problem', { class: health.level === 'ok' ? 'warning' : health.level }, h('div.cause',
-      h('p.reason', task.why),
+      h('p.reason', withCode(task.why)),
       h(Since, { at: task.since }),
       task.probe.length > 0 && h('pre.excerpt', task.probe.map(line => `health check: ${line}`).join('\n')))),
     h(Panel, { title: 'Details' }, h(Facts, {
@@ -31,7 +31,7 @@ function Task({ task, service, alive }) {
         ['Image', [h('code', task.image), task.outdated && h('span.tag', 'outdated')]],
         ['Addresses', task.addresses.join(', ')],
         ['Created', h(Time, { at: task.created })],
-        [alive ? 'In this state since' : 'Ended', h(Time, { at: task.since })],
+        [alive ? 'State changed' : 'Ended', h(Time, { at: task.since })],
         ['Restarts before it', task.restarts],
         ['Container', task.container && h('code', task.container.slice(0, 12))],
         ['ID', h('code', task.id)],
