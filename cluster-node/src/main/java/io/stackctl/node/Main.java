@@ -5,6 +5,7 @@ import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.supervision.HeapKeeper;
 import io.stackctl.node.supervision.LogFile;
+import io.stackctl.wire.PastedSecrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -51,7 +52,7 @@ public final class Main {
         try {
             return new KeepDns(command).run(config);
         } catch (IOException failure) {
-            System.err.println("stackd: " + failure.getMessage());
+            System.err.println("stackd: " + PastedSecrets.hide(String.valueOf(failure.getMessage()), command));
             return FAILED;
         }
     }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,6 +59,12 @@ public final class Stackctl implements Callable<Integer> {
 
     public static void main(String[] arguments) throws IOException {
         var context = CommandContext.ofProcess();
+        Thread.currentThread().setUncaughtExceptionHandler((_, bug) -> {
+            var trace = new StringWriter();
+            bug.printStackTrace(new PrintWriter(trace));
+            context.withArguments(List.of(arguments))
+                    .printNotice(trace.toString().stripTrailing());
+        });
         var training = System.getProperty(TrainingRun.PROPERTY);
         int code = training == null ? run(context, arguments) : TrainingRun.run(context, Path.of(training));
         context.terminal().flush();
@@ -83,7 +90,8 @@ public final class Stackctl implements Callable<Integer> {
 
     /** Runs one command line, reports any failure, and returns the exit code. */
     public static int run(CommandContext original, String... arguments) {
-        var context = TemplateOutput.withRelaxedEscaping(original, List.of(arguments));
+        var context =
+                TemplateOutput.withRelaxedEscaping(original.withArguments(List.of(arguments)), List.of(arguments));
         var indexFile = System.getProperty(FastParser.PROPERTY);
         try {
             var command = indexFile == null
@@ -103,8 +111,14 @@ public final class Stackctl implements Callable<Integer> {
         line.setExecutionExceptionHandler((failure, _, _) -> report(context, failure));
         line.setExecutionStrategy(parsed -> execute(context, parsed));
         line.setOut(writer(context.terminal().out()));
-        line.setErr(writer(context.terminal().err()));
-        return line.execute(arguments);
+        // picocli prints the stack trace of a bug, whose message can quote an argument.
+        var trace = new StringWriter();
+        line.setErr(new PrintWriter(trace));
+        int code = line.execute(arguments);
+        if (!trace.getBuffer().isEmpty()) {
+            context.printColoredNotice(trace.toString().stripTrailing());
+        }
+        return code;
     }
 
     /** Runs the command, or prints its help if {@code --help} appears before or after its name. */

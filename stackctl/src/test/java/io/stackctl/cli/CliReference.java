@@ -34,7 +34,7 @@ final class CliReference {
             | --- | --- |
             | `STACKCTL_CONTEXT` | Context to use if neither `--host` nor `--context` is given |
             | `STACKCTL_HOST` | Daemon to connect to if `--host`, `--context` and `STACKCTL_CONTEXT` are all unset |
-            | `STACKCTL_CERTIFICATE` | Client certificate for a `tcp://` host if neither `--certificate` nor the context provides one |
+            | `STACKCTL_CERTIFICATE` | Client certificate for a `tcp://` host if neither `--certificate` nor the context provides one: the path of the file, or its contents |
             | `STACKCTL_SSH_SHARING` | `off` makes every command open its own SSH connection |
             | `STACKCTL_CONFIG` | Directory that stores contexts (default: `$XDG_CONFIG_HOME/stackctl`, or `~/.config/stackctl`) |
             | `STACKCTL_JAVA_OPTIONS` | Additional JVM options for the CLI |

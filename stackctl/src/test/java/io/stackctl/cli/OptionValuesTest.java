@@ -121,7 +121,7 @@ class OptionValuesTest {
         return line;
     }
 
-    private static String anyValue(ArgSpec argument) {
+    static String anyValue(ArgSpec argument) {
         List<String> values = listedValues(argument);
         if (!values.isEmpty()) {
             return values.getFirst();

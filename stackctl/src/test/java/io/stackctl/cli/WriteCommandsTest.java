@@ -104,7 +104,7 @@ class WriteCommandsTest {
                 .isEqualTo("config data must be larger than 0 and less than 1024000 bytes\n");
         assertThat(CommandRun.of(cluster, "config", "create", "s", "/no/such/file")
                         .err())
-                .isEqualTo("cannot read /no/such/file: no such file or directory\n");
+                .isEqualTo("cannot read the file with the config: no such file or directory\n");
     }
 
     @Test

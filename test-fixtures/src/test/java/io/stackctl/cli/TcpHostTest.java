@@ -49,6 +49,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -219,6 +220,33 @@ class TcpHostTest {
         good("-H unix:///manager.sock node update --label-add stackctl.public-address=original.invalid manager1");
         good("--context prod node ls");
         assertThat(good("context inspect --pretty prod").out()).doesNotContain("original.invalid");
+    }
+
+    @Test
+    void theVariableMayContainTheCertificateItself() throws Exception {
+        var pem =
+                good("--host unix:///manager.sock swarm client create ci -o -").out();
+        var host = "tcp://127.0.0.1:" + port.port();
+        var bytes = pem.getBytes(StandardCharsets.UTF_8);
+        for (var value : List.of(
+                pem,
+                pem.replace("\n", "\\n"),
+                pem.replace("\n", "\r\n"),
+                pem.replace('\n', ' '),
+                Base64.getEncoder().encodeToString(bytes),
+                Base64.getMimeEncoder().encodeToString(bytes))) {
+            var variables = Map.of("STACKCTL_HOST", host, "STACKCTL_CERTIFICATE", value);
+            assertThat(run(variables, "node", "ls", "-q").out()).isEqualTo("manager1\n");
+            assertThat(run(variables, "swarm", "trust", "login", "--ca-digest", "sha256:" + "0".repeat(64))
+                            .err())
+                    .startsWith("$STACKCTL_CERTIFICATE already contains a certificate");
+            assertThat(run(variables, "--certificate", value, "ls").err()).startsWith("--certificate takes a file");
+            var truncated =
+                    Map.of("STACKCTL_HOST", host, "STACKCTL_CERTIFICATE", value.substring(0, value.length() - 99));
+            assertThat(run(truncated, "ls").err())
+                    .startsWith("$STACKCTL_CERTIFICATE is not a client certificate")
+                    .hasLineCount(1);
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Writes GitHub Actions workflow commands, as described in GitHub's reference. Command processing is switched off
@@ -21,9 +22,15 @@ public final class WorkflowCommands {
     private final PrintStream out;
     private final Optional<Path> workspace;
     private final Supplier<String> tokens;
+    private final UnaryOperator<String> hideSecrets;
 
     /** {@code tokens} generates unguessable tokens. */
-    public WorkflowCommands(PrintStream out, Map<String, String> environment, Supplier<String> tokens) {
+    public WorkflowCommands(
+            PrintStream out,
+            Map<String, String> environment,
+            Supplier<String> tokens,
+            UnaryOperator<String> hideSecrets) {
+        this.hideSecrets = hideSecrets;
         this.out = out;
         this.workspace = Optional.ofNullable(environment.get(WORKSPACE)).map(Path::of);
         this.tokens = tokens;
@@ -47,7 +54,8 @@ public final class WorkflowCommands {
         var position = location.map(found -> "file=" + escapeProperty(file(found.file())) + ",line=" + found.line()
                         + ",col=" + found.column() + ",")
                 .orElse("");
-        write("::" + level + " " + position + "title=" + escapeProperty(title) + "::" + escapeData(message));
+        write("::" + level + " " + position + "title=" + escapeProperty(hideSecrets.apply(title)) + "::"
+                + escapeData(hideSecrets.apply(message)));
     }
 
     /** Writes lines that the runner displays without interpreting them. */

@@ -4,6 +4,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.StackNames;
+import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.DiagnosticJson;
 import io.stackctl.diagnostic.DiagnosticPrinter;
 import io.stackctl.diagnostic.Diagnostics;
@@ -57,6 +58,16 @@ public final class ValidateCommand implements Callable<Integer> {
         this.context = context;
     }
 
+    private Diagnostic hideSecrets(Diagnostic found) {
+        return new Diagnostic(
+                found.code(),
+                context.hideSecrets(found.message()),
+                found.span(),
+                found.label(),
+                found.related(),
+                found.help());
+    }
+
     @Override
     public Integer call() throws CommandException {
         if (!stack.isEmpty()) {
@@ -64,7 +75,8 @@ public final class ValidateCommand implements Callable<Integer> {
         }
         Optional<String> name = Optional.of(stack).filter(text -> !text.isEmpty());
         var input = new ComposeInput(context, compose, project.reading(compat), name);
-        Diagnostics diagnostics = input.check(name);
+        Diagnostics diagnostics = new Diagnostics(
+                input.check(name).all().stream().map(this::hideSecrets).toList());
         DiagnosticAnnotations.report(context, diagnostics);
         switch (output) {
             case "text" -> {

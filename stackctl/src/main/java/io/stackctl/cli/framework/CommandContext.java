@@ -7,8 +7,10 @@ import io.stackctl.cli.client.call.ClusterTarget.Failover;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.template.TerminalText;
+import io.stackctl.wire.PastedSecrets;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +22,21 @@ public record CommandContext(
         Map<String, String> environment,
         InstantSource clock,
         Connector connector,
-        GlobalOptions globals) {
+        GlobalOptions globals,
+        List<String> arguments) {
+    /** The prefixes of the variables that configure the CLI. */
+    private static final List<String> VARIABLE_PREFIXES =
+            List.of("STACKCTL_", "DOCKER_", "COMPOSE_", "SSL_", "CREDENTIALS_", "XDG_", "ACTIONS_ID_TOKEN_");
+
+    public CommandContext(
+            Terminal terminal,
+            Map<String, String> environment,
+            InstantSource clock,
+            Connector connector,
+            GlobalOptions globals) {
+        this(terminal, environment, clock, connector, globals, List.of());
+    }
+
     /** Connects to a daemon. */
     public interface Connector {
         public ClusterClient connect(HostAddress host) throws ClusterException, InterruptedException;
@@ -96,7 +112,22 @@ public record CommandContext(
     public CommandContext inContext(String name) {
         var selection = new GlobalOptions();
         selection.context = name;
-        return new CommandContext(terminal, environment, clock, connector, selection);
+        return new CommandContext(terminal, environment, clock, connector, selection, arguments);
+    }
+
+    public CommandContext withArguments(List<String> line) {
+        return new CommandContext(terminal, environment, clock, connector, globals, line);
+    }
+
+    /** Hides the secrets that a message repeats from the command line or the CLI's variables. */
+    public String hideSecrets(String message) {
+        var inputs = new ArrayList<>(arguments);
+        environment.forEach((name, value) -> {
+            if (VARIABLE_PREFIXES.stream().anyMatch(name::startsWith)) {
+                inputs.add(value);
+            }
+        });
+        return PastedSecrets.hide(message, inputs);
     }
 
     public boolean color() {
@@ -107,7 +138,7 @@ public record CommandContext(
     public Optional<WorkflowCommands> ciWorkflowCommands() {
         return WorkflowCommands.isGitHubActions(environment)
                 ? Optional.of(new WorkflowCommands(
-                        terminal.err(), environment, () -> UUID.randomUUID().toString()))
+                        terminal.err(), environment, () -> UUID.randomUUID().toString(), this::hideSecrets))
                 : Optional.empty();
     }
 
@@ -122,12 +153,14 @@ public record CommandContext(
     /** Like {@link #printNotice}, for text that may contain the CLI's own color sequences. */
     public void printColoredNotice(String text) {
         terminal.out().flush();
-        terminal.err().writeBytes((TerminalText.escapeKeepingColours(text) + "\n").getBytes(StandardCharsets.UTF_8));
+        terminal.err()
+                .writeBytes(
+                        (TerminalText.escapeKeepingColours(hideSecrets(text)) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Prints a warning or progress message to stderr. */
     public void printNotice(String line) {
         terminal.out().flush();
-        terminal.err().println(line);
+        terminal.err().println(hideSecrets(line));
     }
 }

@@ -1,6 +1,7 @@
 package io.stackctl.cli.framework;
 
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.wire.tls.PemText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,10 +69,24 @@ public final class GlobalOptions {
             return address;
         }
         if (!certificate.isEmpty()) {
-            return tcp.withCertificate(Path.of(certificate));
+            return tcp.withCertificate(certificateFile());
         }
         var variable = environment.getOrDefault(CERTIFICATE_VARIABLE, "");
-        return tcp.certificate().isPresent() || variable.isEmpty() ? tcp : tcp.withCertificate(Path.of(variable));
+        if (tcp.certificate().isPresent() || variable.isEmpty()) {
+            return tcp;
+        }
+        return PemText.decode(variable)
+                .map(tcp::withCertificatePem)
+                .orElseGet(() -> tcp.withCertificate(Path.of(variable)));
+    }
+
+    /** Returns the file that {@code --certificate} names. */
+    public Path certificateFile() throws CommandException {
+        if (PemText.decode(certificate).isPresent()) {
+            throw CommandException.error("--certificate takes a file, because other users can read a command line. "
+                    + "Specify the file's path, or put its contents in $STACKCTL_CERTIFICATE");
+        }
+        return Path.of(certificate);
     }
 
     private List<HostAddress> hosts(Map<String, String> environment, NamedContexts contexts) throws CommandException {

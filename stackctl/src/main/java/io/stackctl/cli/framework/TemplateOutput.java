@@ -46,6 +46,7 @@ public final class TemplateOutput {
                 context.environment(),
                 context.clock(),
                 context.connector(),
-                context.globals());
+                context.globals(),
+                context.arguments());
     }
 }

@@ -1,6 +1,7 @@
 package io.stackctl.node.member.identity;
 
 import io.stackctl.node.metrics.MetricsAddress;
+import io.stackctl.wire.PastedSecrets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,24 @@ public record NodeConfig(
 
     /** Parses the process arguments. Accepts both {@code --name value} and {@code --name=value}. */
     public static Parsed parse(String[] arguments, Map<String, String> environment) {
+        // The settings appear in logs, errors and file names.
+        for (int index = 0; index < arguments.length; index++) {
+            if (PastedSecrets.containsSecret(arguments[index])) {
+                return misplacedSecret("argument " + (index + 1));
+            }
+        }
+        if (PastedSecrets.containsSecret(environment.getOrDefault(CREDENTIALS, ""))) {
+            return misplacedSecret("$" + CREDENTIALS);
+        }
+        return parseOptions(arguments, environment);
+    }
+
+    private static Parsed misplacedSecret(String place) {
+        return new Parsed.Invalid(
+                place + " contains a key, token or password, but must be a path, address or name; see stackd --help");
+    }
+
+    private static Parsed parseOptions(String[] arguments, Map<String, String> environment) {
         var data = Optional.<String>empty();
         var run = Optional.<String>empty();
         var host = Optional.<String>empty();

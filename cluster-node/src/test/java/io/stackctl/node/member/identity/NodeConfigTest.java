@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.node.member.identity.NodeConfig.Parsed;
 import io.stackctl.node.metrics.MetricsAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class NodeConfigTest {
@@ -28,5 +31,21 @@ class NodeConfigTest {
     void whatIsNoAddressIsRefusedWithWhatIsOne() {
         assertThat(parse("--metrics-addr=http://localhost"))
                 .isEqualTo(new Parsed.Invalid("--metrics-addr takes PORT or HOST:PORT, not http://localhost"));
+    }
+
+    @Test
+    void aSecretInAnySettingIsRefusedWithoutBeingRepeated() {
+        var marker = "Zq7Marker0Xw9Kd3Vb5Tn8Lp";
+        var results = new ArrayList<NodeConfig.Parsed>();
+        for (var secret : List.of(
+                "SWMKEY-1-" + marker, "tcp://user:" + marker + "@host", "-----BEGIN PRIVATE KEY-----\n" + marker)) {
+            results.add(NodeConfig.parse(new String[0], Map.of("CREDENTIALS_DIRECTORY", secret)));
+            Pattern.compile("--[a-z-]+").matcher(NodeConfig.USAGE).results().forEach(option -> {
+                results.add(NodeConfig.parse(new String[] {option.group(), secret}, Map.of()));
+                results.add(NodeConfig.parse(new String[] {option.group() + "=" + secret}, Map.of()));
+            });
+        }
+        assertThat(results).hasOnlyElementsOfType(NodeConfig.Parsed.Invalid.class);
+        assertThat(results.toString()).doesNotContain(marker);
     }
 }

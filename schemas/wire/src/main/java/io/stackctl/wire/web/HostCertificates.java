@@ -1,5 +1,6 @@
 package io.stackctl.wire.web;
 
+import io.stackctl.wire.PastedSecrets;
 import io.stackctl.wire.tls.PemBlock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -69,7 +70,8 @@ final class HostCertificates {
         }
         var found = isReadable(Path.of(configuredPath)) ? read(Path.of(configuredPath)) : List.<Certificate>of();
         if (found.isEmpty()) {
-            throw new IOException("$" + VARIABLE + " must name a readable file of PEM certificates: " + configuredPath);
+            throw new IOException("$" + VARIABLE + " must name a readable file of PEM certificates: "
+                    + PastedSecrets.hide(configuredPath, List.of(configuredPath)));
         }
         return found;
     }

@@ -57,8 +57,15 @@ public sealed interface HostAddress {
      * @param certificate the client certificate file; empty until one is specified
      * @param managersFile the file that lists the other managers' addresses; empty unless the address comes from a CLI
      *     context
+     * @param certificatePem the client certificate and its key, if the environment provides them instead of a file
      */
-    record Tcp(String host, int port, Optional<Path> certificate, Optional<Path> managersFile) implements HostAddress {
+    record Tcp(
+            String host,
+            int port,
+            Optional<Path> certificate,
+            Optional<Path> managersFile,
+            Optional<String> certificatePem)
+            implements HostAddress {
         /** Docker's default port for cluster management traffic. */
         static final int DEFAULT_PORT = 2377;
 
@@ -78,17 +85,25 @@ public sealed interface HostAddress {
                     : Optional.empty();
         }
 
+        public Tcp(String host, int port, Optional<Path> certificate, Optional<Path> managersFile) {
+            this(host, port, certificate, managersFile, Optional.empty());
+        }
+
+        public Tcp withCertificatePem(String pem) {
+            return new Tcp(host, port, Optional.empty(), managersFile, Optional.of(pem));
+        }
+
         public Tcp withCertificate(Path file) {
             return new Tcp(host, port, Optional.of(file), managersFile);
         }
 
         public Tcp withManagersFile(Path file) {
-            return new Tcp(host, port, certificate, Optional.of(file));
+            return new Tcp(host, port, certificate, Optional.of(file), certificatePem);
         }
 
         /** Returns the address of another manager of the same cluster. */
         public Tcp withAddress(String otherHost, int otherPort) {
-            return new Tcp(otherHost, otherPort, certificate, managersFile);
+            return new Tcp(otherHost, otherPort, certificate, managersFile, certificatePem);
         }
 
         /** Returns the address without the certificate, in the form that {@link #parse} accepts. */

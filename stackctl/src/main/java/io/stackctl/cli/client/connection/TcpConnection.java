@@ -49,6 +49,12 @@ public final class TcpConnection {
 
     /** Reads the host's client certificate, which must be valid. */
     public static ClientCertificate certificate(HostAddress.Tcp host) throws ClusterException {
+        if (host.certificatePem().isPresent()) {
+            var source = "$STACKCTL_CERTIFICATE";
+            var certificate = ClientCertificate.parse(host.certificatePem().get(), source);
+            certificate.checkNotExpired(source, Instant.now());
+            return certificate;
+        }
         var file = host.certificate()
                 .orElseThrow(
                         () -> new ClusterException(

@@ -66,8 +66,9 @@ public final class AccessOptions {
     public BackupClient.Access read(
             CommandContext context, String location, PassphraseOption passphrase, boolean confirm)
             throws CommandException {
-        Optional<String> certificate =
-                caFile.isEmpty() ? Optional.empty() : Optional.of(new String(content(caFile), StandardCharsets.UTF_8));
+        Optional<String> certificate = caFile.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new String(content(caFile, "CA certificate"), StandardCharsets.UTF_8));
         if (certificate.isPresent() && !certificate.get().contains("-----BEGIN CERTIFICATE-----")) {
             throw CommandException.error(caFile + " contains no certificate in PEM format");
         }
@@ -111,7 +112,7 @@ public final class AccessOptions {
     private Map<String, String> fromFile() throws CommandException {
         var assignment = Pattern.compile("(?:export\\s+)?(\\w+)=([\"']?)(.*)\\2");
         var found = new TreeMap<String, String>();
-        var lines = new String(content(credentialsFile), StandardCharsets.UTF_8)
+        var lines = new String(content(credentialsFile, "credentials"), StandardCharsets.UTF_8)
                 .lines()
                 .map(String::strip)
                 .toList();
@@ -127,7 +128,7 @@ public final class AccessOptions {
         return found;
     }
 
-    private static byte[] content(String file) throws CommandException {
+    private static byte[] content(String file, String description) throws CommandException {
         try (var in = Files.newInputStream(Path.of(file))) {
             var bytes = in.readNBytes(MAX_FILE_BYTES + 1);
             if (bytes.length > MAX_FILE_BYTES) {
@@ -135,7 +136,7 @@ public final class AccessOptions {
             }
             return bytes;
         } catch (IOException failure) {
-            throw CommandException.error("cannot read " + file + ": " + FileErrors.reason(failure));
+            throw FileErrors.unreadableSecret(description, failure);
         }
     }
 }

@@ -40,14 +40,14 @@ public final class PassphraseOption {
 
     private Optional<String> readProvided(CommandContext context) throws CommandException {
         if (file.equals("-")) {
-            return Optional.of(firstLine("standard input", context.terminal()::in));
+            return Optional.of(firstLine(context.terminal()::in));
         }
         if (!file.isEmpty()) {
-            return Optional.of(firstLine(file, () -> Files.newInputStream(Path.of(file))));
+            return Optional.of(firstLine(() -> Files.newInputStream(Path.of(file))));
         }
         var credential = Path.of(context.environment().getOrDefault(CREDENTIALS_VARIABLE, ""), CREDENTIAL_NAME);
         return context.environment().containsKey(CREDENTIALS_VARIABLE) && Files.exists(credential)
-                ? Optional.of(firstLine(credential.toString(), () -> Files.newInputStream(credential)))
+                ? Optional.of(firstLine(() -> Files.newInputStream(credential)))
                 : Optional.empty();
     }
 
@@ -55,12 +55,12 @@ public final class PassphraseOption {
         InputStream open() throws IOException;
     }
 
-    private static String firstLine(String name, StreamSource source) throws CommandException {
+    private static String firstLine(StreamSource source) throws CommandException {
         try (var in = source.open()) {
             var text = new String(in.readNBytes(Limits.MAX_PASSPHRASE_BYTES), StandardCharsets.UTF_8);
             return text.lines().findFirst().orElse("");
         } catch (IOException failure) {
-            throw CommandException.error("cannot read " + name + ": " + FileErrors.reason(failure));
+            throw FileErrors.unreadableSecret("passphrase", failure);
         }
     }
 

@@ -84,8 +84,7 @@ public final class CreateContentCommand implements Callable<Integer> {
         try (InputStream in = standardInput ? context.terminal().in() : Files.newInputStream(Path.of(file))) {
             return Bytes.of(in.readNBytes(Limits.CONFIG_SIZE_LIMIT));
         } catch (IOException failure) {
-            throw CommandException.error(
-                    "cannot read " + (standardInput ? "standard input" : file) + ": " + FileErrors.reason(failure));
+            throw FileErrors.unreadableSecret(kind.noun(), failure);
         }
     }
 

@@ -57,9 +57,8 @@ public final class ContextCertificate {
     /** Returns the certificate as PEM text; empty if none was requested. {@code name} is the context's name. */
     Optional<String> obtainPem(CommandContext context, String name)
             throws CommandException, ClusterException, InterruptedException {
-        var file = context.globals().certificate;
-        if (!file.isEmpty()) {
-            return Optional.of(readPem(context, Path.of(file)));
+        if (!context.globals().certificate.isEmpty()) {
+            return Optional.of(readPem(context, context.globals().certificateFile()));
         }
         if (issuerAddress.isEmpty()) {
             return Optional.empty();

@@ -59,7 +59,8 @@ public final class DoctorCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             findings.addAll(runChecks(client));
         } catch (ClusterException failure) {
-            findings.add(Finding.fail("daemon", String.valueOf(failure.getMessage()), remedy(failure)));
+            findings.add(
+                    Finding.fail("daemon", context.hideSecrets(String.valueOf(failure.getMessage())), remedy(failure)));
         }
         if (context.terminal().outIsTerminal() && !format.isSpecified()) {
             FindingSummary.lines(findings, TerminalWidth.ofOutput(context)).forEach(context::printLine);

@@ -84,8 +84,7 @@ public final class AddWebhookCommand implements Callable<Integer> {
             // Reading twice the maximum length allows for whitespace, and still detects a URL that is too long.
             return new String(in.readNBytes(2 * WebhookUrl.MAX_LENGTH), StandardCharsets.UTF_8);
         } catch (IOException failure) {
-            // Omit the file name from the message, because it may be the secret URL without its scheme.
-            throw CommandException.error("cannot read the file with the URL: " + FileErrors.reason(failure));
+            throw FileErrors.unreadableSecret("URL", failure);
         }
     }
 

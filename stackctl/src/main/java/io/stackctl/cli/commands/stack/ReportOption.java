@@ -39,8 +39,11 @@ final class ReportOption {
 
     private void write(CommandContext context, JUnitReport junitReport) {
         String file = report.substring(JUNIT_PREFIX.length());
+        var cases = junitReport.cases().stream()
+                .map(each -> new JUnitReport.Case(each.name(), each.problem().map(context::hideSecrets), each.lines()))
+                .toList();
         try {
-            Files.writeString(Path.of(file), junitReport.xml());
+            Files.writeString(Path.of(file), new JUnitReport(junitReport.stack(), junitReport.duration(), cases).xml());
         } catch (IOException failure) {
             context.printNotice("cannot write the report to " + file + ": " + FileErrors.reason(failure));
         } catch (InvalidPathException notPath) {

@@ -7,6 +7,7 @@ import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.FileErrors;
+import io.stackctl.wire.PastedSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,10 @@ final class DaemonStart {
             throw CommandException.error("cannot start the daemon on a remote host: run the command on that host");
         }
         Path program = program();
+        if (command(program).stream().anyMatch(PastedSecrets::containsSecret)) {
+            throw CommandException.error(
+                    "cannot start the daemon: --data-dir, --host or --docker-host contains a key, token or password; specify only a path or an address");
+        }
         Path log = dataDirectory.resolve("stackd.log");
         try {
             Files.createDirectories(dataDirectory);

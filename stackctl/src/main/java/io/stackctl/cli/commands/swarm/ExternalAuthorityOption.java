@@ -54,18 +54,18 @@ final class ExternalAuthorityOption {
         if (url == null) {
             throw CommandException.error("the external-ca option needs a url= parameter");
         }
-        return new Trust.External(url, readFile(fields.getOrDefault("cacert", "")));
+        return new Trust.External(url, readFile(fields.getOrDefault("cacert", ""), "CA certificate"));
     }
 
     /** Returns the file's content, or an empty string if no file is given. */
-    static String readFile(String file) throws CommandException {
+    static String readFile(String file, String description) throws CommandException {
         if (file.isEmpty()) {
             return "";
         }
         try {
             return Files.readString(Path.of(file));
         } catch (IOException failure) {
-            throw CommandException.error("cannot read " + file + ": " + FileErrors.reason(failure));
+            throw FileErrors.unreadableSecret(description, failure);
         }
     }
 }

@@ -121,8 +121,8 @@ public final class InitClusterCommand implements Callable<Integer> {
                 .setCertificateLifeSeconds(
                         certificateLifetime.map(Duration::toSeconds).orElse(0L))
                 .setNodeDownAfterMillis(nodeDownAfter.map(Duration::toMillis).orElse(0L))
-                .setRoot(ExternalAuthorityOption.readFile(caCertFile))
-                .setRootKey(ExternalAuthorityOption.readFile(caKeyFile))
+                .setRoot(ExternalAuthorityOption.readFile(caCertFile, "root certificate"))
+                .setRootKey(ExternalAuthorityOption.readFile(caKeyFile, "root key"))
                 .setAutolock(autolock)
                 .addAllExternals(externalCa.authorities().stream()
                         .map(TrustCodec::toMessage)

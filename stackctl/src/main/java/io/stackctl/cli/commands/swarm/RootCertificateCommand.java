@@ -118,8 +118,8 @@ public final class RootCertificateCommand implements Callable<Integer> {
             var started = client.swarm()
                     .rotateRoot(
                             new SwarmClient.NextRoot(
-                                    ExternalAuthorityOption.readFile(caCertFile),
-                                    ExternalAuthorityOption.readFile(caKeyFile),
+                                    ExternalAuthorityOption.readFile(caCertFile, "root certificate"),
+                                    ExternalAuthorityOption.readFile(caKeyFile, "root key"),
                                     externalCa.authorities(),
                                     certificateLifetime),
                             pending.map(ContextRenewal.PendingRenewal::request));

@@ -58,6 +58,10 @@ public final class TokenLoginCommand implements Callable<Integer> {
         if (!(context.host() instanceof HostAddress.Tcp host)) {
             throw CommandException.error("specify a manager with --host tcp://HOST or $STACKCTL_HOST");
         }
+        if (host.certificatePem().isPresent()) {
+            throw CommandException.error(
+                    "$STACKCTL_CERTIFICATE already contains a certificate; to log in, set it to the path of a new file");
+        }
         var file = host.certificate()
                 .orElseThrow(() -> CommandException.error(
                         "specify the file to write with --certificate or $STACKCTL_CERTIFICATE"));

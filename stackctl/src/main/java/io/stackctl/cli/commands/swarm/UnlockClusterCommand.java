@@ -50,7 +50,7 @@ public final class UnlockClusterCommand implements Callable<Integer> {
 
     private String key() throws CommandException {
         if (!keyFile.isEmpty()) {
-            return ExternalAuthorityOption.readFile(keyFile).strip();
+            return ExternalAuthorityOption.readFile(keyFile, "unlock key").strip();
         }
         var typed = context.terminal().readPassword("Enter unlock key: ");
         if (typed.isPresent()) {
