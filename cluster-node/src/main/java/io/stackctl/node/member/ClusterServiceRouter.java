@@ -41,6 +41,8 @@ public final class ClusterServiceRouter extends HandlerRegistry {
             "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state. Please run"
                     + " this command on a manager node or promote the current node to a manager.";
 
+    private static final String STOPPING = "the daemon is shutting down; try again when it has restarted";
+
     private static final String STARTING = "the daemon is starting and has not loaded its cluster yet; try again";
 
     private final Map<String, ServerMethodDefinition<?, ?>> refusals = new ConcurrentHashMap<>();
@@ -50,6 +52,7 @@ public final class ClusterServiceRouter extends HandlerRegistry {
             + " \"stackctl swarm unlock\" to unlock it.";
 
     private volatile boolean starting = true;
+    private volatile boolean stopping;
     private volatile boolean locked;
     private volatile boolean worker;
     /** The error for calls while the host is in no cluster. */
@@ -100,6 +103,12 @@ public final class ClusterServiceRouter extends HandlerRegistry {
         methods.clear();
     }
 
+    /** Tells callers to retry, because the node keeps its role when its daemon restarts. */
+    public void rejectAsStopping() {
+        stopping = true;
+        methods.clear();
+    }
+
     /** Rejects calls because the node's data is locked by autolock. */
     public void rejectAsLocked() {
         reject();
@@ -130,8 +139,8 @@ public final class ClusterServiceRouter extends HandlerRegistry {
         ServerCallHandler<Q, R> refusal = (ServerCall<Q, R> call, Metadata _) -> {
             var trailers = new Metadata();
             // The method may have been registered since the lookup.
-            if (starting || methods.containsKey(method.getFullMethodName())) {
-                call.close(Status.UNAVAILABLE.withDescription(STARTING), trailers);
+            if (starting || stopping || methods.containsKey(method.getFullMethodName())) {
+                call.close(Status.UNAVAILABLE.withDescription(stopping ? STOPPING : STARTING), trailers);
                 return new ServerCall.Listener<>() {};
             }
             if (locked) {

@@ -328,7 +328,7 @@ public final class CurrentMembership implements AutoCloseable {
     public void close() {
         closed = true;
         departures.close();
-        services.reject();
+        services.rejectAsStopping();
         locked.ifPresent(LockedNode::close);
         membership.ifPresent(Membership::close);
     }

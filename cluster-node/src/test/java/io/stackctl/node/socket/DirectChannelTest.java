@@ -64,6 +64,14 @@ class DirectChannelTest {
     }
 
     @Test
+    void aManagerThatShutsDownTellsCallersToRetry() {
+        router.open(List.of());
+        router.rejectAsStopping();
+
+        assertThat(failure(LIMIT).getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+    }
+
+    @Test
     void aRefusalKeepsItsKind() {
         router.rejectAsWorker();
 

@@ -156,20 +156,24 @@ public final class NodeRequests {
                 return lookupRefusal(found);
             }
             var target = found.only().get();
+            // A caller that gave the ID gets the ID, as from Docker; the hostname may be ambiguous then.
+            String name = node.equals(target.description().hostname())
+                    ? node
+                    : target.id().value();
             if (target.role() == Node.Role.MANAGER) {
                 return refused(
                         RequestError.Kind.CONFLICT,
-                        "node " + target.id() + " is a cluster manager and is a member of the raft cluster. It must be"
-                                + " demoted to worker before removal: stackctl node demote " + target.id());
+                        "node " + name + " is a cluster manager and is a member of the raft cluster. It must be"
+                                + " demoted to worker before removal: stackctl node demote " + name);
             }
             if (target.status().state() == Node.State.READY && !force) {
                 return refused(
                         RequestError.Kind.CONFLICT,
-                        "node " + target.id()
+                        "node " + name
                                 + " is not down and can't be removed; move its tasks with `stackctl node update --availability drain --wait "
-                                + target.id()
+                                + name
                                 + "`, run `stackctl swarm leave` on it, and try again. To stop its tasks and remove it now, run `stackctl node rm --force "
-                                + target.id() + "`");
+                                + name + "`");
             }
             var settings = state.settings()
                     .withRemovedNode(target.id(), context.now().plus(blockDuration(state, target)), context.now());
