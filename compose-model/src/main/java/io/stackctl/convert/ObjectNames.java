@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 /** Checks the names that objects will have in the cluster. The rules are those of Docker's manager. */
 final class ObjectNames {
     private static final Pattern FILE_OBJECT_NAME = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?");
+    private static final Pattern STACK_NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_-]*");
     private static final int MAX_FILE_OBJECT_NAME_LENGTH = 64;
 
     private final StackScope scope;
@@ -21,6 +22,17 @@ final class ObjectNames {
     ObjectNames(StackScope scope, Diagnostics.Collector diagnostics) {
         this.scope = scope;
         this.diagnostics = diagnostics;
+    }
+
+    /** Reports a stack name that would make the name of every service invalid. Lengths are checked for each object. */
+    boolean checkStack() {
+        if (STACK_NAME.matcher(scope.stack()).matches()) {
+            return true;
+        }
+        diagnostics.add(Diagnostic.withoutPosition(
+                        Code.INVALID_OBJECT_NAME, "`" + scope.stack() + "` is not a valid stack name")
+                .withHelp("use letters, digits, `-` and `_`, and start with a letter or digit"));
+        return false;
     }
 
     void checkService(Service service) {

@@ -63,8 +63,8 @@ public final class StackConverter {
     private Converted convert() {
         NetworkConverter networks = new NetworkConverter(scope, file, reading);
         file.name().filter(name -> !name.value().equals(scope.stack())).ifPresent(this::warnNameMismatch);
-        if (reading != Reading.DOCKER_STACK) {
-            ObjectNames names = new ObjectNames(scope, diagnostics);
+        ObjectNames names = new ObjectNames(scope, diagnostics);
+        if (reading != Reading.DOCKER_STACK && (file.services().isEmpty() || names.checkStack())) {
             file.services().values().forEach(names::checkService);
             file.networks().values().forEach(names::checkNetwork);
             file.deployedSecrets().values().forEach(names::checkFileObject);

@@ -308,7 +308,7 @@ public sealed interface Refusal {
     record NothingToGoBackTo(String stack) implements Refusal {
         @Override
         public String message() {
-            return ("stack \"%s\" has no earlier settled revision to roll back to; list its revisions with "
+            return ("stack \"%s\" has no earlier converged revision to roll back to; list its revisions with "
                             + "stackctl history, and choose one with --to")
                     .formatted(stack);
         }

@@ -121,11 +121,11 @@ public final class StackRollback {
         String unchanged = "nothing to roll back: " + stack.name() + " already matches revision " + target.number();
         for (StackRevision other : stack.revisions().reversed()) {
             if (other.result() == StackRevision.Result.SETTLED && !haveSameContent(state, other, target)) {
-                return unchanged + ". The last settled revision that differs is " + other.number()
+                return unchanged + ". The last converged revision that differs is " + other.number()
                         + "; restore it with: stackctl rollback --to " + other.number() + " " + stack.name();
             }
         }
-        return unchanged + ", and no settled revision in its history differs";
+        return unchanged + ", and no converged revision in its history differs";
     }
 
     private static void restoreService(RevisionPlanner planner, Restoration restoration, RolloutCause cause) {

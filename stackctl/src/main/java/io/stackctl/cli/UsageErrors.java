@@ -5,8 +5,10 @@ import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.diagnostic.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
@@ -18,6 +20,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Formats usage errors as Docker does: the error, the usage line, and a pointer to {@code --help}. */
 final class UsageErrors {
+    /** Our words for those that users know from kubectl and docker compose. */
+    private static final Map<String, String> EQUIVALENTS = Map.of("apply", "deploy", "--file", "--compose-file");
+
     private UsageErrors() {}
 
     static String text(ParameterException error) {
@@ -50,7 +55,10 @@ final class UsageErrors {
             return "unknown flag: " + flag + didYouMean(flag, names);
         }
         if (argument.startsWith("-") && argument.length() > 1) {
-            return "unknown shorthand flag: '" + argument.charAt(1) + "' in " + argument;
+            return "unknown shorthand flag: '" + argument.charAt(1) + "' in " + argument
+                    + (argument.equals("-f") && spec.optionsMap().containsKey("--compose-file")
+                            ? " (did you mean -c?)"
+                            : "");
         }
         if (!spec.subcommands().isEmpty() && spec.positionalParameters().isEmpty()) {
             return "stackctl: unknown command: " + spec.qualifiedName() + " " + argument
@@ -94,9 +102,11 @@ final class UsageErrors {
                         : max == Integer.MAX_VALUE
                                 ? "requires at least " + count(min)
                                 : "requires at least " + min + " and at most " + count(max);
+        String labels =
+                spec.positionalParameters().stream().map(ArgSpec::paramLabel).collect(Collectors.joining(" "));
         Optional<String> line =
                 spec.userObject() instanceof ProjectCommand command ? hint.apply(command) : Optional.empty();
-        return "stackctl: '" + spec.qualifiedName() + "' " + expectation
+        return "stackctl: '" + spec.qualifiedName() + "' " + expectation + (max == 0 ? "" : ": " + labels)
                 + line.map(text -> "\n" + text).orElse("");
     }
 
@@ -117,7 +127,9 @@ final class UsageErrors {
     private static String didYouMean(String argument, Iterable<String> known) {
         var names = new ArrayList<String>();
         known.forEach(names::add);
-        return Suggestion.nearest(argument, names)
+        return Optional.ofNullable(EQUIVALENTS.get(argument))
+                .filter(names::contains)
+                .or(() -> Suggestion.nearest(argument, names))
                 .map(suggestion -> " (did you mean " + suggestion + "?)")
                 .orElse("");
     }

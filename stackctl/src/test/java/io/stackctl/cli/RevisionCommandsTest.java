@@ -231,4 +231,19 @@ class RevisionCommandsTest {
         assertThat(request.getMessage()).isEqualTo("slow");
         assertThat(request.getAuthor()).isEqualTo("tester");
     }
+
+    @Test
+    void onlyJsonRepeatsHonoredKeysAndTheImageLabelForAnUpdate() throws IOException {
+        Files.writeString(file(), "services: {web: {image: app, privileged: true}}");
+        var web = subject(ObjectKind.SERVICE, "demo_web");
+        plan(new PlanStep.Create(web, 1));
+        assertThat(diff().out()).contains("! now honoured: privileged of web");
+
+        plan(new PlanStep.Change(
+                web,
+                List.of(changed("deploy.labels com.docker.stack.image", "a", "b"), changed("image", "a", "b")),
+                new Effect.InPlace()));
+        assertThat(diff().out()).containsOnlyOnce("a -> b").doesNotContain("honoured", "com.docker.stack.image");
+        assertThat(diff("-o", "json").out()).contains("now honoured", "com.docker.stack.image");
+    }
 }

@@ -66,7 +66,10 @@ class VolumeSelectionTest {
 
         good("rm --volumes --yes shop");
         assertThat(volumes.byName).containsOnlyKeys("shop_released", "shop_passed");
-        good("rm --volumes --yes other");
+        good("rm other");
+        assertThat(good("rm --volumes --yes --progress tty other").err())
+                .doesNotContain("Nothing found")
+                .endsWith("removed 1 volume\n");
         assertThat(volumes.byName).containsOnlyKeys("shop_released");
     }
 

@@ -19,6 +19,8 @@ import io.stackctl.cluster.Node;
 import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.FileContent;
+import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.PlanStep;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.SecretSpec;
@@ -88,6 +90,7 @@ public final class StackInput {
     /** The stack with all active services, selected or not. Present once the files have been read. */
     private Optional<StackSpec> wholeStack = Optional.empty();
 
+    private List<String> honoredKeyNotes = List.of();
     private List<LargeUpload> largeUploads = List.of();
 
     private Optional<ViolationLocator> locator = Optional.empty();
@@ -106,11 +109,23 @@ public final class StackInput {
     }
 
     /**
-     * Returns notes for the plan about keys that Docker ignores but stackctl applies, and about a project's bind
-     * mounts.
+     * Returns notes for the plan about a project's bind mounts.
      */
     public List<String> notes() {
         return notes;
+    }
+
+    /** Returns a note for each key that Docker ignores but stackctl applies. */
+    public List<String> honoredKeyNotes() {
+        return honoredKeyNotes;
+    }
+
+    /** Returns those notes only if the steps create a service, so that they are not repeated for every update. */
+    public List<String> honoredKeyNotes(List<PlanStep> steps) {
+        boolean createsService = steps.stream()
+                .anyMatch(step ->
+                        step instanceof PlanStep.Create && step.subject().kind() == ObjectKind.SERVICE);
+        return createsService ? honoredKeyNotes : List.of();
     }
 
     /** Returns the input of {@code --project}, with a {@code --service} for each name. */
@@ -139,6 +154,10 @@ public final class StackInput {
             throws CommandException, ClusterException, InterruptedException {
         StackNames.check(stack);
         var resolve = resolveImage();
+        if (selectsNothing()) {
+            throw CommandException.error(
+                    "specify a Compose file (with --compose-file), or use --project for the Compose project in this directory");
+        }
         var reading = build && project.reading() == Reading.STACKCTL ? Reading.STACKCTL_WITH_BUILDS : project.reading();
         var files = new ComposeInput(context, compose, reading, Optional.of(stack));
         if (prune && selection.isPartial()) {
@@ -158,7 +177,7 @@ public final class StackInput {
         file.services().forEach((name, service) -> locations.put(name, DiagnosticAnnotations.location(service.span())));
         locator = Optional.of(new ViolationLocator(stack, file.tree()));
         var converted = files.convert(stack, file);
-        notes.addAll(files.honoredKeyNotes());
+        honoredKeyNotes = files.honoredKeyNotes();
         var deployed = reading == Reading.PROJECT ? fetchDeployedBinds(context, stack, file) : DeployedBinds.NONE;
         var binds = files.resolveBinds(file, converted.stack().orElseThrow(), deployed);
         notes.addAll(binds.listing());

@@ -1,5 +1,6 @@
 package io.stackctl.cli.framework;
 
+import io.stackctl.cli.output.LiveArea;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
@@ -9,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * The one place where the CLI escapes its output, so that no command can forget to. Text ({@code print}, {@code println}, {@code
  * printf}) is escaped. Bytes ({@code write}) pass unchanged: they carry archives, container streams and the CLI's own control sequences.
  */
-final class EscapingPrintStream extends PrintStream {
+final class EscapingPrintStream extends PrintStream implements LiveArea.Owner {
     private final UnaryOperator<String> escape;
+    private final LiveArea liveArea = new LiveArea(this);
 
     EscapingPrintStream(PrintStream target, UnaryOperator<String> escape) {
         super(target, false, StandardCharsets.UTF_8);
@@ -23,11 +25,17 @@ final class EscapingPrintStream extends PrintStream {
      */
     @Override
     public void print(@Nullable String text) {
+        liveArea.end();
         super.print(escape.apply(String.valueOf(text)));
     }
 
     @Override
     public void print(@Nullable Object value) {
         print(String.valueOf(value));
+    }
+
+    @Override
+    public LiveArea liveArea() {
+        return liveArea;
     }
 }

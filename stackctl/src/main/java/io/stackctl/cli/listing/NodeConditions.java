@@ -7,6 +7,7 @@ import io.stackctl.cluster.Task;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -17,6 +18,9 @@ import java.util.stream.Collectors;
 public final class NodeConditions {
     /** The maximum number of warnings that one command prints. */
     private static final int MAX_WARNINGS = 10;
+
+    /** The maximum number of nodes that one warning names. */
+    private static final int MAX_HOSTNAMES = 5;
 
     private NodeConditions() {}
 
@@ -37,14 +41,17 @@ public final class NodeConditions {
                 .toList();
     }
 
+    /** Returns one warning for each problem, even if several nodes report it, as when they use the same DNS servers. */
     public static List<String> warnings(List<Node> nodes) {
-        var warnings = new ArrayList<String>();
+        var hostnames = new LinkedHashMap<String, List<String>>();
         nodes.stream()
                 .sorted(Comparator.comparing(node -> node.description().hostname()))
                 .forEach(node -> current(node)
-                        .forEach(condition -> warnings.add("WARNING: node "
-                                + Cells.oneLine(node.description().hostname()) + " has a problem: "
-                                + Cells.oneLine(condition.text()))));
+                        .forEach(condition -> hostnames
+                                .computeIfAbsent(Cells.oneLine(condition.text()), _ -> new ArrayList<>())
+                                .add(Cells.oneLine(node.description().hostname()))));
+        var warnings = new ArrayList<String>();
+        hostnames.forEach((problem, names) -> warnings.add("WARNING: " + subject(names) + " a problem: " + problem));
         if (warnings.size() <= MAX_WARNINGS) {
             return warnings;
         }
@@ -74,5 +81,14 @@ public final class NodeConditions {
                 .filter(node -> nodesWithTasks.contains(node.id())
                         || (mayHaveUnscheduledTasks && node.has(NodeCondition.Kind.DISK_FULL)))
                 .toList());
+    }
+
+    private static String subject(List<String> hostnames) {
+        if (hostnames.size() == 1) {
+            return "node " + hostnames.getFirst() + " has";
+        }
+        int listed = Math.min(hostnames.size(), MAX_HOSTNAMES);
+        return "nodes " + String.join(", ", hostnames.subList(0, listed))
+                + (listed < hostnames.size() ? " and " + (hostnames.size() - listed) + " more" : "") + " have";
     }
 }

@@ -1,8 +1,8 @@
 package io.stackctl.cli.progress;
 
+import io.stackctl.cli.output.LiveArea;
 import io.stackctl.template.TerminalText;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,14 +16,16 @@ import java.util.function.IntSupplier;
  */
 final class LiveProgress implements ProgressPrinter {
     private static final String[] FRAMES = {"⠋", "⠙", "⠹", "⠸", "⠼", "⠴", "⠦", "⠧", "⠇", "⠏"};
-    private static final String CLEAR_BELOW = "\u001b[J";
+
+    /** Replaces the spinner in the last frame. */
+    private static final String UNFINISHED = "…";
 
     private final PrintStream err;
+    private final LiveArea area;
     private final String subject;
     private final boolean color;
     private final IntSupplier width;
     private Optional<StackView> view = Optional.empty();
-    private int drawnLines;
     private int frame;
 
     /**
@@ -32,6 +34,7 @@ final class LiveProgress implements ProgressPrinter {
      */
     LiveProgress(PrintStream err, String subject, boolean color, IntSupplier width) {
         this.err = err;
+        this.area = LiveArea.of(err);
         this.subject = subject;
         this.color = color;
         this.width = width;
@@ -51,7 +54,7 @@ final class LiveProgress implements ProgressPrinter {
 
     @Override
     public void showFailure(ProgressEvent failure, List<String> log, Instant now) {
-        writeRaw(erase());
+        area.clear();
         err.println(failure.subject(subject) + "  " + failure.text());
         log.forEach(err::println);
         draw(Optional.empty());
@@ -62,33 +65,27 @@ final class LiveProgress implements ProgressPrinter {
         err.println(text);
     }
 
+    @Override
+    public void replaceView(String result) {
+        area.clear();
+        err.println(result);
+    }
+
     private void draw(Optional<Duration> timeLeft) {
-        if (view.isEmpty()) {
-            return;
-        }
-        List<String> all = view.get().lines(timeLeft);
+        view.ifPresent(current -> area.draw(
+                render(current.lines(timeLeft), FRAMES[frame]), render(current.lines(Optional.empty()), UNFINISHED)));
+    }
+
+    private List<String> render(List<String> all, String spinner) {
         int columns = width.getAsInt();
         var lines = new ArrayList<String>();
         for (String line : all.subList(0, Math.min(all.size(), Limits.MAX_LIVE_LINES))) {
-            lines.add(decorate(truncate(TerminalText.singleLine(line), columns)));
+            lines.add(decorate(truncate(TerminalText.singleLine(line), columns), spinner));
         }
         if (all.size() > Limits.MAX_LIVE_LINES) {
             lines.add("   and " + (all.size() - Limits.MAX_LIVE_LINES) + " more services");
         }
-        writeRaw(erase() + String.join("\n", lines) + "\n");
-        err.flush();
-        drawnLines = lines.size();
-    }
-
-    /** Writes the text as bytes, because the stream's print methods would escape its cursor and color sequences. */
-    private void writeRaw(String text) {
-        err.writeBytes(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private String erase() {
-        String sequence = drawnLines == 0 ? "" : "\u001b[" + drawnLines + "A\r" + CLEAR_BELOW;
-        drawnLines = 0;
-        return sequence;
+        return lines;
     }
 
     private static String truncate(String line, int columns) {
@@ -98,11 +95,11 @@ final class LiveProgress implements ProgressPrinter {
         return line.substring(0, line.offsetByCodePoints(0, columns - 2)) + "…";
     }
 
-    private String decorate(String line) {
+    private String decorate(String line, String spinner) {
         for (ServiceView.Mark mark : ServiceView.Mark.values()) {
             String start = " " + mark.symbol() + " ";
             if (line.startsWith(start)) {
-                String symbol = mark == ServiceView.Mark.MOVING ? FRAMES[frame] : mark.symbol();
+                String symbol = mark == ServiceView.Mark.MOVING ? spinner : mark.symbol();
                 return " " + (color ? "\u001b[" + colorCode(mark) + "m" + symbol + "\u001b[0m" : symbol) + " "
                         + line.substring(start.length());
             }
@@ -127,7 +124,6 @@ final class LiveProgress implements ProgressPrinter {
 
     @Override
     public void end() {
-        err.flush();
-        drawnLines = 0;
+        area.end();
     }
 }

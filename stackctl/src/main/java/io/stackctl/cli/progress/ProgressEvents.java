@@ -87,7 +87,7 @@ public final class ProgressEvents {
                     label(task, after.nodes()) + "  "
                             + TaskDescriptions.oneLine(task.stopFailure().get())));
         } else if (isNewlyBlocked(earlier, task)) {
-            String reason = task.blockedMessage().map(TaskDescriptions::oneLine).orElse("");
+            String reason = TaskDescriptions.blockedReason(task, after.nodes());
             collected.add(ProgressEvent.of(name, label(task, after.nodes()) + "  pending: " + reason));
         }
     }

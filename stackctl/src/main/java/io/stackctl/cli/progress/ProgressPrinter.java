@@ -20,6 +20,9 @@ public sealed interface ProgressPrinter
     /** Shows an informational message about the whole stack. */
     void showMessage(String text, Instant now);
 
+    /** Replaces a live view, which the result has made obsolete. Output for logs and scripts gets no line. */
+    default void replaceView(String result) {}
+
     /** How often the output must be refreshed when nothing changes. */
     Duration interval();
 

@@ -18,6 +18,9 @@ public record ServiceView(
         String progress,
         String state,
         String detail) {
+    /** The state of a paused rollout in JSON. People read "failed" if a failure paused it. */
+    static final String PAUSED = "paused";
+
     /** The status symbol. It conveys the status without color. */
     public enum Mark {
         DONE("✔"),
@@ -39,7 +42,8 @@ public record ServiceView(
 
     /** Returns the count and the state, such as {@code 3/3 updating (1 updated)}. */
     String summary() {
-        return mark == Mark.UNCHANGED ? state : replicaCount + " " + state + progressSuffix();
+        String word = mark == Mark.FAILED && state.equals(PAUSED) ? "failed" : state;
+        return mark == Mark.UNCHANGED ? word : replicaCount + " " + word + progressSuffix();
     }
 
     /**

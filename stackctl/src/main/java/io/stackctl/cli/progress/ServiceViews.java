@@ -104,7 +104,8 @@ final class ServiceViews {
             case Progress.Paused paused
             when paused.userRequested() ->
                 line(Mark.WAITING, HeldUpdates.state(service), TaskDescriptions.oneLine(paused.why()));
-            case Progress.Paused paused -> line(Mark.FAILED, "paused", TaskDescriptions.oneLine(paused.why()));
+            case Progress.Paused paused ->
+                line(Mark.FAILED, ServiceView.PAUSED, TaskDescriptions.oneLine(paused.why()));
             case Progress.RolledBack rollback -> rolledBack(rollback);
             case Progress.Rolling rolling
             when rolling.direction() == Progress.Direction.BACK ->
@@ -294,7 +295,7 @@ final class ServiceViews {
         }
         var reasons = new ArrayList<String>();
         slot.failedPredecessor().map(TaskDescriptions::failure).ifPresent(reasons::add);
-        Optional.of(TaskDescriptions.waitReason(task, service, status.at()))
+        Optional.of(TaskDescriptions.waitReason(task, service, status.nodes(), status.at()))
                 .filter(reason -> !reason.isEmpty())
                 .ifPresent(reasons::add);
         return slot.label(status.nodes()) + ": " + TaskDescriptions.state(task, service)

@@ -9,6 +9,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.problem.TaskFailureCause;
 import io.stackctl.spec.Healthcheck;
 import java.time.Duration;
@@ -93,18 +94,32 @@ public final class TaskDescriptions {
 
     /** Returns what a task is waiting for, or an empty string if it reports nothing. */
     public static String waitReason(Task task, ServiceState service, Instant now) {
+        return waitReason(task, service, List.of(), now);
+    }
+
+    /** Refers to the given nodes by name. */
+    static String waitReason(Task task, ServiceState service, List<Node> nodes, Instant now) {
         if (task.notBefore().isAfter(now) && task.attempts().total() > 0) {
             return "restart " + task.attempts().total() + " in "
                     + Durations.brief(Duration.between(now, task.notBefore()));
         }
         if (task.waiting().isPresent()) {
-            return oneLine(task.waiting().get());
+            return blockedReason(task, nodes);
         }
         return task.status()
                 .error()
                 .or(() -> TaskWaits.reason(task, service.tasks(), now))
                 .map(TaskDescriptions::oneLine)
                 .orElse("");
+    }
+
+    /** Returns why a task cannot start. The stored reason has the ID of a lease holder's node, which is shown by name. */
+    static String blockedReason(Task task, List<Node> nodes) {
+        if (task.waitReason().orElse(null)
+                instanceof WaitReason.LeaseHolder(var holder, var node, boolean unstoppable)) {
+            return oneLine(new WaitReason.LeaseHolder(holder, hostname(new NodeId(node), nodes), unstoppable).text());
+        }
+        return task.blockedMessage().map(TaskDescriptions::oneLine).orElse("");
     }
 
     /** Joins the first few names and counts the rest. */

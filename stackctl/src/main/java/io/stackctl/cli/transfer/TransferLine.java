@@ -1,9 +1,10 @@
 package io.stackctl.cli.transfer;
 
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.output.LiveArea;
 import io.stackctl.text.ByteSizes;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Reports on stderr how many bytes have been copied: one updating line on a terminal, otherwise a line every few
@@ -12,19 +13,19 @@ import java.time.Duration;
 public final class TransferLine implements AutoCloseable {
     private static final Duration LIVE_INTERVAL = Duration.ofMillis(200);
     private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(5);
-    private static final String CLEAR_LINE = "\r\u001b[K";
     private static final int BAR_WIDTH = 20;
 
     private final CommandContext context;
     private final boolean quiet;
     private final boolean live;
+    private final LiveArea area;
     private long startedAt = System.nanoTime();
     private long lastPrintedAt = startedAt;
-    private boolean lineOpen;
 
     public TransferLine(CommandContext context, boolean quiet) {
         this.context = context;
         this.quiet = quiet;
+        this.area = LiveArea.of(context.terminal().err());
         this.live = context.terminal().errIsTerminal()
                 && !context.environment().getOrDefault("TERM", "dumb").equals("dumb");
     }
@@ -47,8 +48,7 @@ public final class TransferLine implements AutoCloseable {
         lastPrintedAt = now;
         var line = text(bytes, total, now - startedAt, live);
         if (live) {
-            write(CLEAR_LINE + line);
-            lineOpen = true;
+            area.draw(List.of(line), List.of());
         } else {
             context.printNotice(line);
         }
@@ -65,20 +65,11 @@ public final class TransferLine implements AutoCloseable {
 
     /** Prints a line even if the progress is suppressed. */
     public void printNotice(String text) {
-        close();
         context.printNotice(text);
-    }
-
-    private void write(String text) {
-        context.terminal().err().writeBytes(text.getBytes(StandardCharsets.UTF_8));
-        context.terminal().err().flush();
     }
 
     @Override
     public void close() {
-        if (lineOpen) {
-            write(CLEAR_LINE);
-            lineOpen = false;
-        }
+        area.end();
     }
 }

@@ -48,6 +48,13 @@ public final class WaitOptions {
         return timeout.isZero() ? Optional.empty() : Optional.of(timeout);
     }
 
+    /** Whether the progress is drawn in place for a person. */
+    public boolean isLive(CommandContext context) {
+        boolean canRedraw = context.terminal().errIsTerminal()
+                && !context.environment().getOrDefault("TERM", "dumb").equals("dumb");
+        return !quiet && (progress == ProgressChoice.TTY || (progress == ProgressChoice.AUTO && canRedraw));
+    }
+
     public ProgressPrinter printer(CommandContext context, String subject) {
         return printer(context, subject, Collections.emptySortedMap());
     }
@@ -56,8 +63,7 @@ public final class WaitOptions {
     public ProgressPrinter printer(
             CommandContext context, String subject, SortedMap<String, SourceLocation> locations) {
         var terminal = context.terminal();
-        boolean live = terminal.errIsTerminal()
-                && !context.environment().getOrDefault("TERM", "dumb").equals("dumb");
+        boolean live = isLive(context);
         return switch (quiet ? ProgressChoice.QUIET : progress) {
             case AUTO ->
                 live ? live(context, subject) : withCiAnnotations(context, plain(context, subject), subject, locations);

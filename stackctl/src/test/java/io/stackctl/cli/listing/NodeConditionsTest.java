@@ -32,9 +32,18 @@ class NodeConditionsTest {
     }
 
     @Test
+    void aProblemOfSeveralNodesIsOneWarning() {
+        var nodes = IntStream.range(0, 7).mapToObj(n -> node("w" + n, Kind.DNS)).toList();
+        assertThat(NodeConditions.warnings(nodes))
+                .containsExactly("WARNING: nodes w0, w1, w2, w3, w4 and 2 more have a problem: dns: first second");
+    }
+
+    @Test
     void theWarningsOfALargeClusterAreCutOff() {
-        var nodes =
-                IntStream.range(0, 500).mapToObj(n -> node("w" + n, Kind.DNS)).toList();
+        var nodes = IntStream.range(0, 500)
+                .mapToObj(n ->
+                        node("w" + n).withConditions(List.of(new NodeCondition(Kind.DNS, "server " + n, SINCE)), SINCE))
+                .toList();
 
         assertThat(NodeConditions.warnings(nodes))
                 .hasSize(11)

@@ -87,8 +87,7 @@ public final class KernelChecks {
                         read(proc.resolve("1/comm")).strip().equals("systemd")
                                 ? "install packaging/systemd/stackd.service; otherwise the daemon is not restarted after a "
                                         + "crash or reboot"
-                                : "run stackd under a supervisor; otherwise it stays down after a crash or reboot until you run "
-                                        + "stackctl swarm init");
+                                : "run stackd under a supervisor; otherwise the daemon is not restarted after a crash or reboot");
     }
 
     private static boolean isEmpty(Path directory) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl abort demo",
             "",
-            "The services that the deploy changed return to the last settled revision; only tasks of the "
+            "The services that the deploy changed return to the last converged revision; only tasks of the "
                     + "new version are replaced.",
             "Replica counts set with 'service scale' and manual changes to other services are kept.",
             "To undo a deploy that has already finished, use stackctl rollback."

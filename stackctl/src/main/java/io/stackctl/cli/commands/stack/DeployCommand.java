@@ -292,6 +292,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
 
     /** Prints warnings, then Docker's progress lines on stdout. Unchanged objects get no line. */
     private void printResult(DeployResult deployed) {
+        input.honoredKeyNotes(deployed.steps()).forEach(context::printNotice);
         deployed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
         deployed.steps().stream()
                 .sorted(Comparator.comparing((PlanStep step) -> !(step instanceof PlanStep.Remove))

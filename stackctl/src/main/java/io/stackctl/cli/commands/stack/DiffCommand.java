@@ -9,6 +9,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.ProjectCommand;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -102,9 +103,12 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
             var preview =
                     client.plan(input.buildAndUpload(context, client, request, ProjectImages.Delivery.NONE, false));
             var plan = preview.plan();
-            var notes = Stream.concat(
-                            input.notes().stream(),
-                            SocketNotes.of(request.stack().services()).stream())
+            var honored = planFormat == PlanFormat.JSON ? input.honoredKeyNotes() : input.honoredKeyNotes(plan.steps());
+            var notes = Stream.of(
+                            honored,
+                            input.notes(),
+                            SocketNotes.of(request.stack().services()))
+                    .flatMap(List::stream)
                     .toList();
             context.print(
                     switch (planFormat) {

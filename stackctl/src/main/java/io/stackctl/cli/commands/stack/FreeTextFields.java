@@ -25,7 +25,7 @@ final class FreeTextFields {
             "driver_opts");
 
     /** This label is not hidden, because the CLI sets it to the image name. */
-    private static final String IMAGE_LABEL = "deploy.labels com.docker.stack.image";
+    static final String IMAGE_LABEL = "deploy.labels com.docker.stack.image";
 
     private FreeTextFields() {}
 

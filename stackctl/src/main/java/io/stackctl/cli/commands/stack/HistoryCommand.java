@@ -21,7 +21,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "List the retained revisions of a stack, newest first",
         footerHeading = "%nExamples:%n",
-        footer = {"  stackctl history demo", "  stackctl history --changes demo", "  stackctl history -o json demo"})
+        footer = {
+            "  stackctl history demo",
+            "  stackctl history --changes demo",
+            "  stackctl history -o json demo",
+            "",
+            "In RESULT, settled means that the deploy converged, and paused that it failed without a rollback or was paused on request."
+        })
 public final class HistoryCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
 

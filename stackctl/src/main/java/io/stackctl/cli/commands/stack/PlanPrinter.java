@@ -118,7 +118,7 @@ public final class PlanPrinter {
             when change.onlyRestarts() -> addObject("=", change.subject(), "ended tasks start again");
             case PlanStep.Change(var subject, var fields, var effect) -> {
                 addObject("~", subject, effect(effect));
-                fields.forEach(this::addField);
+                fields.stream().filter(field -> !repeatsImage(field, fields)).forEach(this::addField);
             }
             case PlanStep.Keep(var subject, var reason) -> {
                 if (reason == PlanStep.Keep.Reason.LEFT_FILE) {
@@ -126,6 +126,11 @@ public final class PlanPrinter {
                 }
             }
         }
+    }
+
+    private static boolean repeatsImage(FieldChange field, List<FieldChange> fields) {
+        return field.path().equals(FreeTextFields.IMAGE_LABEL)
+                && fields.stream().anyMatch(other -> other.path().equals("image"));
     }
 
     private boolean isUpload(Subject subject) {
@@ -181,6 +186,13 @@ public final class PlanPrinter {
 
     private void addDrift() {
         for (var drift : plan.drift()) {
+            var fields = plan.drift().stream()
+                    .filter(other -> other.service().equals(drift.service()))
+                    .flatMap(other -> other.field().stream())
+                    .toList();
+            if (drift.field().filter(field -> repeatsImage(field, fields)).isPresent()) {
+                continue;
+            }
             lines.add("! drift: " + drift.service() + " "
                     + drift.field()
                             .map(redaction)

@@ -24,12 +24,19 @@ public final class RemovalWait {
     private final ClusterClient client;
     private final WaitOptions options;
     private final Countdown countdown;
+    private List<String> notFound = List.of();
 
     public RemovalWait(CommandContext context, ClusterClient client, WaitOptions options) {
         this.context = context;
         this.client = client;
         this.options = options;
         this.countdown = new Countdown(options.timeLimit());
+    }
+
+    /** Reports these stacks as removed only if an earlier removal of them is still in progress. */
+    RemovalWait withNotFound(List<String> stacks) {
+        notFound = stacks;
+        return this;
     }
 
     public ExitCode run(List<String> stacks, Revision revision) throws ClusterException, InterruptedException {
@@ -51,6 +58,7 @@ public final class RemovalWait {
     private ExitCode await(String stack, Revision revision, StackFeed feed, ProgressPrinter printer)
             throws ClusterException, InterruptedException {
         var expected = new Expectation(revision, 0, true, List.of());
+        boolean existed = !notFound.contains(stack);
         while (true) {
             var remaining = countdown.remaining();
             if (countdown.hasExpired()) {
@@ -70,8 +78,13 @@ public final class RemovalWait {
             // Any other phase means that the stack is gone or was deployed again; the old removal then continues
             // alongside the new stack.
             if (current.phase() != StackPhase.REMOVING) {
+                if (existed) {
+                    printer.replaceView("removed stack " + stack
+                            + (current.phase() == StackPhase.ABSENT ? "" : ", which has since been deployed again"));
+                }
                 return ExitCode.SUCCESS;
             }
+            existed = true;
             printer.show(
                     StackView.of(current, expected), List.of(), context.clock().instant(), remaining);
             if (onlyDownNodesLeft(current)) {

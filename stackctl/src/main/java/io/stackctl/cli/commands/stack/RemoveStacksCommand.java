@@ -1,5 +1,7 @@
 package io.stackctl.cli.commands.stack;
 
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.commands.volume.VolumeRemoval;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
@@ -11,6 +13,7 @@ import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.wait.WaitOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,20 +96,49 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
                     Confirmation.require(context, "This removes the stack " + stacks.getFirst() + " and its history.");
                 }
             }
-            if (!volumes) {
-                return new StackRemoval(context, stacks, lockOption, wait)
-                        .run(client)
-                        .number();
-            }
-            var volumeRemoval = VolumeRemoval.ofStacks(context, client, stacks);
-            if (!yes) {
-                volumeRemoval.confirm();
-            }
-            var code = new StackRemoval(context, stacks, lockOption, wait).run(client);
-            if (code == ExitCode.SUCCESS) {
-                volumeRemoval.runAfterStackRemoval();
-            }
-            return code.number();
+            return (volumes ? removeWithVolumes(client) : removeKeepingVolumes(client)).number();
         }
+    }
+
+    private ExitCode removeKeepingVolumes(ClusterClient client) throws Exception {
+        var code = new StackRemoval(context, stacks, lockOption, wait).run(client, Set.of());
+        // Listing volumes queries every node, which a script should not have to wait for.
+        if (code == ExitCode.SUCCESS && !wait.detach && wait.isLive(context)) {
+            printKeptVolumes(client);
+        }
+        return code;
+    }
+
+    private void printKeptVolumes(ClusterClient client) throws InterruptedException {
+        try {
+            var kept = client.volumes().list(List.of(), false).volumes().stream()
+                    .filter(volume -> stacks.contains(volume.stack()))
+                    .map(volume -> volume.name())
+                    .toList();
+            if (!kept.isEmpty()) {
+                context.printNotice((kept.size() == 1 ? "kept volume " : "kept volumes ") + String.join(", ", kept)
+                        + "; to delete the data, run: stackctl rm --volumes " + String.join(" ", stacks));
+            }
+        } catch (ClusterException _) {
+            // The removal has succeeded, even if this manager or role cannot list volumes.
+            context.printNotice("any named volumes were kept");
+        }
+    }
+
+    private ExitCode removeWithVolumes(ClusterClient client) throws Exception {
+        var volumeRemoval = VolumeRemoval.ofStacks(context, client, stacks);
+        if (!yes) {
+            volumeRemoval.confirm();
+        }
+        var code = new StackRemoval(context, stacks, lockOption, wait).run(client, volumeRemoval.stacks());
+        if (code != ExitCode.SUCCESS) {
+            return code;
+        }
+        volumeRemoval.runAfterStackRemoval();
+        long count = volumeRemoval.volumeCount();
+        if (count > 0 && wait.isLive(context)) {
+            context.printNotice("removed " + count + (count == 1 ? " volume" : " volumes"));
+        }
+        return code;
     }
 }

@@ -39,7 +39,7 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand 
     @Option(
             names = "--to",
             paramLabel = "N",
-            description = "Revision to restore (default: the latest settled revision before the current one)")
+            description = "Revision to restore (default: the latest converged revision before the current one)")
     private long targetRevision;
 
     @Option(

@@ -12,22 +12,28 @@ import io.stackctl.wire.proto.RemoveStacksReply;
 import io.stackctl.wire.proto.RemovedObjectMessage;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /** Removes stacks, prints the removed objects, and waits until their tasks have stopped. */
 record StackRemoval(CommandContext context, List<String> stacks, LockOption lockOption, WaitOptions waitOptions) {
     /** The order in which Docker prints removed objects. */
     private static final List<String> KINDS = List.of("service", "secret", "config", "network");
 
-    ExitCode run(ClusterClient client) throws Exception {
+    /** {@code withVolumes} are the stacks whose volumes are deleted next, so that something of them was found. */
+    ExitCode run(ClusterClient client, Set<String> withVolumes) throws Exception {
         RemoveStacksReply removed = remove(client);
         for (String stack : stacks) {
-            printResult(client, removed, stack);
+            if (removed.getNotFoundList().contains(stack) && !withVolumes.contains(stack)) {
+                printNotFound(client, stack);
+            }
+            printRemoved(removed, stack);
         }
         if (waitOptions.detach) {
             return ExitCode.SUCCESS;
         }
         // A stack that was not found may still have tasks from an interrupted removal.
         return new RemovalWait(context, client, waitOptions)
+                .withNotFound(removed.getNotFoundList())
                 .run(stacks.stream().distinct().toList(), new Revision(removed.getRevision()));
     }
 
@@ -49,13 +55,14 @@ record StackRemoval(CommandContext context, List<String> stacks, LockOption lock
         }
     }
 
-    private void printResult(ClusterClient client, RemoveStacksReply removed, String stack) throws Exception {
-        if (removed.getNotFoundList().contains(stack)) {
-            context.printNotice("Nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
-            LocalProject.expand(context, client, stack)
-                    .ifPresent(service -> context.printNotice(
-                            "To remove the project's service, run: stackctl service rm " + service));
-        }
+    private void printNotFound(ClusterClient client, String stack) throws Exception {
+        context.printNotice("Nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
+        LocalProject.expand(context, client, stack)
+                .ifPresent(service ->
+                        context.printNotice("To remove the project's service, run: stackctl service rm " + service));
+    }
+
+    private void printRemoved(RemoveStacksReply removed, String stack) {
         removed.getRemovedList().stream()
                 .filter(object -> object.getStack().equals(stack))
                 .sorted(Comparator.comparingInt((RemovedObjectMessage object) -> KINDS.indexOf(object.getKind()))

@@ -73,6 +73,9 @@ final class StopWait {
             var remaining =
                     RemainingTasks.of(status.get(), service -> service.service().stopped());
             if (!remaining.anyReachable()) {
+                if (remaining.downNodes().isEmpty()) {
+                    printer.replaceView("stopped in " + Durations.brief(countdown.elapsed()));
+                }
                 reportDownNodes(target, remaining);
                 return ExitCode.SUCCESS;
             }

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A list of volume copies to delete. */
 public final class VolumeRemoval {
@@ -18,7 +20,7 @@ public final class VolumeRemoval {
     private final ClusterClient client;
     private final List<Entry> entries = new ArrayList<>();
 
-    private record Entry(String volume, VolumeState.Copy copy, String description) {}
+    private record Entry(String volume, String stack, VolumeState.Copy copy, String description) {}
 
     VolumeRemoval(CommandContext context, ClusterClient client) {
         this.context = context;
@@ -62,8 +64,17 @@ public final class VolumeRemoval {
                 .orElse("");
         for (var copy : copies) {
             var description = VolumeRows.describe(volume.name(), copy) + (copy.isCurrent() ? standby : "");
-            entries.add(new Entry(volume.name(), copy, description));
+            entries.add(new Entry(volume.name(), volume.stack(), copy, description));
         }
+    }
+
+    /** Returns the stacks that own the selected volumes. */
+    public Set<String> stacks() {
+        return entries.stream().map(Entry::stack).collect(Collectors.toSet());
+    }
+
+    public long volumeCount() {
+        return entries.stream().map(Entry::volume).distinct().count();
     }
 
     /** Lists the copies and prompts for confirmation, if there are any. */
