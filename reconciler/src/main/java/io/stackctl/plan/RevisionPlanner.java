@@ -68,10 +68,7 @@ final class RevisionPlanner {
         draft.steps.add(
                 start && live.stopped()
                         ? ServiceStartStep.step(state, planned, running, spec)
-                        : new PlanStep.Change(
-                                Subject.of(live),
-                                SpecDiff.between(running, spec).fields(),
-                                Effects.of(state, rolledBack, running, spec)));
+                        : ServiceStartStep.changeStep(state, planned, running, spec, EndedSlots.count(state, live, spec, now)));
     }
 
     private ServiceSpec keepDrivers(ServiceSpec wanted) {

@@ -116,12 +116,7 @@ final class ServicePlanner {
         if (transition.startsStoppedService(live)) {
             return ServiceStartStep.step(draft.state(), updated, running, wanted);
         }
-        var effect = Effects.of(draft.state(), updated, running, wanted);
-        int ended = transition.endedTasks(live, wanted);
-        return ended > 0 && !(effect instanceof Effect.TasksReplaced)
-                ? ServiceStartStep.restartEndedStep(draft.state(), live, running, wanted, ended)
-                : new PlanStep.Change(
-                        Subject.of(live), SpecDiff.between(running, wanted).fields(), effect);
+        return ServiceStartStep.changeStep(draft.state(), updated, running, wanted, transition.endedTasks(live, wanted));
     }
 
     /** Scaling during an update also scales the spec that the service would roll back to, so that a failed update keeps the replica count. */

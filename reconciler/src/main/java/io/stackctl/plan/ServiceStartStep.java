@@ -26,6 +26,14 @@ final class ServiceStartStep {
         return new PlanStep.Change(Subject.of(started), fields, effect);
     }
 
+    /** The step of an update or rollback. Even if it replaces no task, its rollout starts the {@code ended} tasks again. */
+    static PlanStep changeStep(ClusterState state, Service planned, ServiceSpec running, ServiceSpec wanted, int ended) {
+        var effect = Effects.of(state, planned, running, wanted);
+        return ended > 0 && !(effect instanceof Effect.TasksReplaced)
+                ? restartEndedStep(state, planned, running, wanted, ended)
+                : new PlanStep.Change(Subject.of(planned), SpecDiff.between(running, wanted).fields(), effect);
+    }
+
     /** The step that restarts only the ended tasks of a service, and keeps its other tasks. */
     static PlanStep restartEndedStep(
             ClusterState state, Service live, ServiceSpec running, ServiceSpec wanted, int ended) {

@@ -112,6 +112,10 @@ final class ComposeCluster {
     private void checkRestarts(PlanStep step, Map<Slot, TaskKey> before) {
         var after = tasks(step.subject().name());
         boolean restarted = !after.isEmpty() && after.values().stream().noneMatch(before::containsValue);
+        if (startsEndedTasks(step)) {
+            assertThat(restarted).as("ended tasks start again: %s", step).isTrue();
+            return;
+        }
         boolean named = step instanceof PlanStep.Change change
                 && change.fields().stream().anyMatch(FieldChange::replacesTasks);
         boolean announced = step instanceof PlanStep.Change change && change.effect() instanceof Effect.TasksReplaced;
@@ -121,6 +125,11 @@ final class ComposeCluster {
             after.keySet().retainAll(before.keySet());
             assertThat(after.values()).as("tasks after %s", step).isSubsetOf(before.values());
         }
+    }
+
+    private static boolean startsEndedTasks(PlanStep step) {
+        return step instanceof PlanStep.Change change
+                && change.fields().stream().anyMatch(field -> field.path().equals("ended tasks"));
     }
 
     /** The newest task of each slot that is still wanted. Scheduled runs start regardless of any plan. */

@@ -1,5 +1,6 @@
 package io.stackctl.simulation;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.compose.Reading;
@@ -35,6 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
  * </ol>
  *
  * <p>A round has one seed for each setting. With {@code -Dsettings.rounds=4}, each setting gets every kind of deploy.
+ * {@code -Dsettings.seed=N} replays one seed.
  */
 class SettingLawsTest {
     private static final String STACK = "demo";
@@ -68,7 +70,7 @@ class SettingLawsTest {
     @Test
     void planDeployRollbackAndExportAgree() {
         var failures = new ArrayList<AssertionError>();
-        for (int seed = 0; seed < Integer.getInteger("settings.rounds", 1) * SETTINGS.size(); seed++) {
+        for (int seed : seeds()) {
             var setting = SETTINGS.get(seed % SETTINGS.size());
             var kind = kind(seed, setting);
             try {
@@ -81,6 +83,29 @@ class SettingLawsTest {
         if (!failures.isEmpty()) {
             throw new AssertionError(failures.size() + " seeds failed: " + failures, failures.getFirst());
         }
+    }
+
+    private static int[] seeds() {
+        Integer only = Integer.getInteger("settings.seed");
+        return only != null ? new int[] {only} : IntStream.range(0, Integer.getInteger("settings.rounds", 1) * SETTINGS.size()).toArray();
+    }
+
+    @Test
+    void aRollbackAnnouncesThatARecreatedMigrationRunsAgain() {
+        var file = ComposeSetting.yaml("""
+                services: {
+                  web: {image: good, depends_on: {setup: {condition: service_completed_successfully}}},
+                  setup: {image: batch, deploy: {mode: replicated-job}}}
+                """);
+        var cluster = new ComposeCluster(0);
+        cluster.deploy(edit(file, Kind.PROJECT));
+        cluster.deploy(edit(ComposeSetting.yaml("services: {web: {image: good}}"), Kind.PROJECT));
+        cluster.deploy(edit(file, Kind.PROJECT));
+
+        assertThat(ComposeCluster.accepted(cluster.rollBack(STACK, 1)).steps())
+                .filteredOn(PlanStep::onlyRestarts)
+                .extracting(step -> step.subject().name())
+                .containsExactly("demo_setup");
     }
 
     private static Kind kind(int seed, ComposeSetting setting) {
