@@ -68,7 +68,8 @@ final class RevisionPlanner {
         draft.steps.add(
                 start && live.stopped()
                         ? ServiceStartStep.step(state, planned, running, spec)
-                        : ServiceStartStep.changeStep(state, planned, running, spec, EndedSlots.count(state, live, spec, now)));
+                        : ServiceStartStep.changeStep(
+                                state, planned, running, spec, EndedSlots.count(state, live, spec, now)));
     }
 
     private ServiceSpec keepDrivers(ServiceSpec wanted) {

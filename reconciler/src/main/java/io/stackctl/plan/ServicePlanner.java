@@ -116,7 +116,8 @@ final class ServicePlanner {
         if (transition.startsStoppedService(live)) {
             return ServiceStartStep.step(draft.state(), updated, running, wanted);
         }
-        return ServiceStartStep.changeStep(draft.state(), updated, running, wanted, transition.endedTasks(live, wanted));
+        return ServiceStartStep.changeStep(
+                draft.state(), updated, running, wanted, transition.endedTasks(live, wanted));
     }
 
     /** Scaling during an update also scales the spec that the service would roll back to, so that a failed update keeps the replica count. */

@@ -27,11 +27,13 @@ final class ServiceStartStep {
     }
 
     /** The step of an update or rollback. Even if it replaces no task, its rollout starts the {@code ended} tasks again. */
-    static PlanStep changeStep(ClusterState state, Service planned, ServiceSpec running, ServiceSpec wanted, int ended) {
+    static PlanStep changeStep(
+            ClusterState state, Service planned, ServiceSpec running, ServiceSpec wanted, int ended) {
         var effect = Effects.of(state, planned, running, wanted);
         return ended > 0 && !(effect instanceof Effect.TasksReplaced)
                 ? restartEndedStep(state, planned, running, wanted, ended)
-                : new PlanStep.Change(Subject.of(planned), SpecDiff.between(running, wanted).fields(), effect);
+                : new PlanStep.Change(
+                        Subject.of(planned), SpecDiff.between(running, wanted).fields(), effect);
     }
 
     /** The step that restarts only the ended tasks of a service, and keeps its other tasks. */

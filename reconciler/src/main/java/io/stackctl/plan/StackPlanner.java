@@ -2,13 +2,14 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
 import io.stackctl.release.Transition;
+import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.standby.StandbyRemovals;
@@ -16,9 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +39,7 @@ public final class StackPlanner {
     /**
      * Like {@link #plan}, but for a deploy that will be applied rather than previewed. If manual changes have already
      * made the services match the file, no service changes, but a revision still records the file; otherwise a later
-     * rollback would skip it.
+     * rollback would skip it. The same holds after an automatic rollback, which would otherwise remain the stack's status.
      */
     public static Planned deploy(
             ClusterState state, StackSpec spec, DeployOptions options, Contents contents, PlanContext context) {
@@ -114,32 +113,57 @@ public final class StackPlanner {
                 DataLosses.of(draft));
     }
 
-    /**
-     * Even if all services are unchanged, a new revision is needed if the current revision failed or would prune one of
-     * them.
-     */
+    /** Whether the deploy needs no new revision. */
     private static boolean changesNothing(PlanDraft draft, boolean applies) {
-        if (draft.stack().isEmpty()
-                || !draft.steps.stream().allMatch(step -> step instanceof PlanStep.Keep || step.onlyRestarts())) {
+        if (draft.stack().isEmpty() || !keepsEveryObject(draft)) {
             return false;
         }
-        return draft.revision()
-                .map(current -> {
-                    var recorded = new TreeMap<ServiceId, SpecKey>();
-                    current.services().values().forEach(key -> recorded.put(key.service(), key));
-                    return current.result() != StackRevision.Result.FAILED
-                            && draft.services.values().stream().allMatch(key -> recorded.containsKey(key.service()))
-                            && !(applies
-                                    && draft.planned.stream()
-                                            .anyMatch(planned -> inFile(draft, planned)
-                                                    && !Images.equalIgnoringPlatforms(
-                                                            draft.state()
-                                                                    .spec(Objects.requireNonNull(
-                                                                            recorded.get(planned.after()
-                                                                                    .id()))),
-                                                            planned.spec())));
-                })
-                .orElse(true);
+        if (draft.revision().isEmpty()) {
+            return true;
+        }
+        StackRevision current = draft.revision().orElseThrow();
+        if (current.result() == StackRevision.Result.FAILED || prunesPlannedService(current, draft)) {
+            return false;
+        }
+        if (!applies) {
+            return true;
+        }
+        return recordsFile(current, draft) && !revertsFailedDeploy(current, draft);
+    }
+
+    private static boolean keepsEveryObject(PlanDraft draft) {
+        return draft.steps.stream().allMatch(step -> step instanceof PlanStep.Keep || step.onlyRestarts());
+    }
+
+    private static boolean prunesPlannedService(StackRevision current, PlanDraft draft) {
+        return draft.services.values().stream()
+                .anyMatch(key -> Release.key(current, key.service()).isEmpty());
+    }
+
+    private static boolean recordsFile(StackRevision current, PlanDraft draft) {
+        return draft.planned.stream().filter(planned -> inFile(draft, planned)).allMatch(planned -> {
+            SpecKey recorded = Release.key(current, planned.after().id()).orElseThrow();
+            return Images.equalIgnoringPlatforms(draft.state().spec(recorded), planned.spec());
+        });
+    }
+
+    /** Whether the file asks for what a finished automatic rollback has restored. Only a later revision resolves that failure. */
+    private static boolean revertsFailedDeploy(StackRevision current, PlanDraft draft) {
+        boolean preparesRun = draft.spec().services().stream().anyMatch(RunTemplates::isTemplate);
+        if (preparesRun || current.result() != StackRevision.Result.SETTLED) {
+            return false;
+        }
+        Stack stack = RunTemplates.beforeRuns(draft.state(), draft.stack().orElseThrow());
+        StackRevision last = stack.current().orElseThrow();
+        if (!(last.origin() instanceof RevisionOrigin.AutomaticRollback)) {
+            return false;
+        }
+        // A partial deploy must cover the services of the failed one.
+        List<String> skippedByFailed = stack.revisions().stream()
+                .filter(revision -> revision.number() == last.number() - 1)
+                .flatMap(failed -> failed.origin().skippedServices().stream())
+                .toList();
+        return skippedByFailed.containsAll(draft.skipped().origin().skippedServices());
     }
 
     /**

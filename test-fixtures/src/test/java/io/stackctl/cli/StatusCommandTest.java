@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code status} against a real manager and agent. */
 class StatusCommandTest {
@@ -105,6 +106,30 @@ class StatusCommandTest {
         assertThat(run(code, "status --stale shop").out()).contains("deploy-failed shop");
         deploy("app:2", "-d shop");
         assertOutcome(0, "converged");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "x-pre-deploy: migrate"})
+    void deployingTheRevertedFileResolvesARollback(String serviceKey) throws Exception {
+        deploy("app:1", "shop");
+        // Adding the command replaces no task, so it does not run.
+        deploy("app:1", "shop", "", serviceKey);
+        String reverted = " --resolve-image never -c "
+                + Files.copy(directory.resolve("stack.yml"), directory.resolve("good.yml")) + " shop";
+        deploy("missing:1", "-d --on-failure rollback shop", "", serviceKey);
+        assertOutcome(3, "rolled-back");
+        List<String> tasks = runningTasks();
+        run(0, "diff --exit-code" + reverted);
+
+        run(0, "deploy -d" + reverted);
+
+        assertOutcome(0, "converged");
+        assertThat(run(0, "status shop").out()).doesNotContain("deploy-failed");
+        String revision = run(0, "status --format {{.Revision}} shop").out();
+        run(0, "deploy" + reverted);
+        run(0, "rollback shop");
+        assertThat(run(0, "status --format {{.Revision}} shop").out()).isEqualTo(revision);
+        assertThat(runningTasks()).isEqualTo(tasks);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.stackctl.simulation;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.compose.Reading;
@@ -17,6 +16,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,7 +87,10 @@ class SettingLawsTest {
 
     private static int[] seeds() {
         Integer only = Integer.getInteger("settings.seed");
-        return only != null ? new int[] {only} : IntStream.range(0, Integer.getInteger("settings.rounds", 1) * SETTINGS.size()).toArray();
+        return only != null
+                ? new int[] {only}
+                : IntStream.range(0, Integer.getInteger("settings.rounds", 1) * SETTINGS.size())
+                        .toArray();
     }
 
     @Test
