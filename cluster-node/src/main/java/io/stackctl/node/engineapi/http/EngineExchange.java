@@ -72,6 +72,8 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
                 .option(ChannelOption.ALLOCATOR, server.loops().allocator())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, HttpLimits.CONNECT_TIMEOUT_MILLIS)
                 .option(ChannelOption.AUTO_READ, false)
+                // The engine may respond without reading the body, so a failed write must not discard its response.
+                .option(ChannelOption.AUTO_CLOSE, false)
                 .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
@@ -184,6 +186,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
         if (status == 101 || isStream(response)) {
             finished = true;
             var _ = client.channel().writeAndFlush(response);
+            engine.orElseThrow().config().setAutoClose(true);
             Tunnel.open(client, engine.orElseThrow(), server.streamBudget());
             return;
         }

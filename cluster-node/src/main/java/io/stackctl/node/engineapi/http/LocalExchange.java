@@ -140,7 +140,13 @@ final class LocalExchange implements Exchange {
     private void write(ApiResponse.Streamed response) throws IOException, InterruptedException {
         var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
         response.headers().forEach(head.headers()::set);
-        HttpUtil.setTransferEncodingChunked(head, true);
+        // HTTP/1.0, which some reverse proxies use, has no chunks. Its body ends with the connection.
+        if (request.protocolVersion().equals(HttpVersion.HTTP_1_0)) {
+            head.setProtocolVersion(HttpVersion.HTTP_1_0);
+            HttpUtil.setKeepAlive(request, false);
+        } else {
+            HttpUtil.setTransferEncodingChunked(head, true);
+        }
         streaming = true;
         if (client.isInputEnded()) {
             throw new IOException("the client disconnected");

@@ -248,6 +248,39 @@ final class ApiServerTest {
     }
 
     @Test
+    void aStreamToAnHttp10ClientHasNoChunks() throws IOException {
+        var stream = new ApiResponse.Streamed(200, Map.of(), client -> client.write("line".getBytes(UTF_8)));
+        try (var engine = engine(_ -> {});
+                var _ = serve(engine, ours(_ -> stream));
+                var client = Wire.to(socket())) {
+            client.send("GET /ours HTTP/1.0\nConnection: keep-alive\n\n");
+            assertThat(client.rest()).isEqualTo("HTTP/1.0 200 OK\n\nline");
+        }
+    }
+
+    @Test
+    void theResponseOfAnEngineThatDoesNotReadTheBodyArrives() throws IOException {
+        var stoppedReading = new CompletableFuture<Boolean>();
+        var sent = new CompletableFuture<Boolean>();
+        try (var engine = engine(client -> {
+                    client.receive("\n\n");
+                    client.endInput();
+                    stoppedReading.complete(true);
+                    sent.join();
+                    client.send("HTTP/1.1 400 Bad Request\nContent-Length: 2\n\n{}");
+                });
+                var _ = serve(engine, NONE);
+                var client = Wire.to(socket())) {
+            var body = new byte[2 << 20];
+            client.send("POST /build HTTP/1.1\nHost: docker\nContent-Length: " + body.length + "\n\n");
+            stoppedReading.join();
+            client.send(body);
+            sent.complete(true);
+            assertThat(client.receive("}")).startsWith("HTTP/1.1 400 ");
+        }
+    }
+
+    @Test
     void whatFlowsEndsWithTheClient() throws Exception {
         var ended = new CountDownLatch(1);
         var flow = new ApiResponse.Streamed(200, Map.of(), client -> {

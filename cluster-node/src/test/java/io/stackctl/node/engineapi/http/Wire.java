@@ -58,6 +58,10 @@ final class Wire implements AutoCloseable {
         return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
     }
 
+    void endInput() throws IOException {
+        channel.shutdownInput();
+    }
+
     void endOutput() throws IOException {
         channel.shutdownOutput();
     }
