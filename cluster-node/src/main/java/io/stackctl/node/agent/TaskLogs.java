@@ -187,6 +187,8 @@ final class TaskLogs {
                     .setNodeId(node.value())
                     .setNanos(frame.nanos())
                     .setStderr(frame.stderr())
+                    .setAttributes(frame.attributes())
+                    .setCarriageReturn(frame.carriageReturn())
                     .setText(ByteString.copyFrom(frame.text().toArray()))
                     .build();
         }
@@ -207,7 +209,8 @@ final class TaskLogs {
                     Math.clamp(
                             LogLimits.MAX_BYTES_PER_REQUEST / Math.max(1, request.getTaskIdsCount()),
                             LogLimits.MIN_SPLIT_BYTES,
-                            LogLimits.MAX_LINE_BYTES));
+                            LogLimits.MAX_LINE_BYTES),
+                    options.getDetails());
         }
     }
 }

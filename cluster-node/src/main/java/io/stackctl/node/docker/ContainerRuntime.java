@@ -245,8 +245,14 @@ public interface ContainerRuntime extends AutoCloseable {
      *
      * @param nanos nanoseconds since the epoch, on the engine's clock
      * @param text the line without its terminator
+     * @param attributes what the log driver recorded with the line, in the engine's encoding
+     * @param carriageReturn whether the terminator included a carriage return
      */
-    record LogFrame(long nanos, boolean stderr, Bytes text) {}
+    record LogFrame(long nanos, boolean stderr, Bytes text, String attributes, boolean carriageReturn) {
+        public LogFrame(long nanos, boolean stderr, Bytes text) {
+            this(nanos, stderr, text, "", false);
+        }
+    }
 
     /**
      * Selects log lines.
@@ -254,11 +260,19 @@ public interface ContainerRuntime extends AutoCloseable {
      * @param since nanoseconds since the epoch, or 0 for no bound; the same applies to {@code until}
      * @param tail the number of lines from the end, or -1 for all
      * @param maxLineBytes the maximum line length in bytes; longer lines are split
+     * @param details whether to read the attributes of lines
      */
     record LogQuery(
-            boolean follow, long since, long until, long tail, boolean stdout, boolean stderr, int maxLineBytes) {
+            boolean follow,
+            long since,
+            long until,
+            long tail,
+            boolean stdout,
+            boolean stderr,
+            int maxLineBytes,
+            boolean details) {
         public LogQuery(boolean follow, long since, long until, long tail, boolean stdout, boolean stderr) {
-            this(follow, since, until, tail, stdout, stderr, LogLimits.MAX_LINE_BYTES);
+            this(follow, since, until, tail, stdout, stderr, LogLimits.MAX_LINE_BYTES, false);
         }
     }
 }

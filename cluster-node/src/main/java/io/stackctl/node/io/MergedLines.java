@@ -48,7 +48,7 @@ public final class MergedLines implements AutoCloseable {
 
     /** Returns how many lines this line counts as, so that the buffer is bounded in bytes as well as lines. */
     public static int weight(LogLine line) {
-        return 1 + line.getText().size() / LogLimits.MIN_SPLIT_BYTES;
+        return 1 + (line.getText().size() + line.getAttributes().length()) / LogLimits.MIN_SPLIT_BYTES;
     }
 
     /** Adds a source and returns its ID. Its lines may be older than lines that have already been read. */

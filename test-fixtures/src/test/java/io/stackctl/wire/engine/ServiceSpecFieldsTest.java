@@ -92,21 +92,21 @@ class ServiceSpecFieldsTest {
             REFUSED C.DNSConfig.Nameservers ["010.0.0.2"]
             APPLIED C.DNSConfig.Search ["shop.test"]
             APPLIED C.DNSConfig.Options ["rotate"]
-            APPLIED C.Secrets.0.SecretID "id" {"File":{}}
-            APPLIED C.Secrets.0.SecretName "key" {"File":{}}
-            APPLIED C.Secrets.0.File.Name "key" {"File":{}}
-            APPLIED C.Secrets.0.File.UID "5" {"File":{}}
-            APPLIED C.Secrets.0.File.GID "6" {"File":{}}
-            APPLIED C.Secrets.0.File.Mode 0 {"File":{}}
-            WARNED C.Secrets.0.Version "1" {"File":{}}
-            APPLIED C.Configs.0.ConfigID "id" {"File":{}}
-            APPLIED C.Configs.0.ConfigName "page" {"File":{}}
-            APPLIED C.Configs.0.File.Name "/page" {"File":{}}
-            APPLIED C.Configs.0.File.UID "5" {"File":{}}
-            APPLIED C.Configs.0.File.GID "6" {"File":{}}
-            APPLIED C.Configs.0.File.Mode 256 {"File":{}}
+            APPLIED C.Secrets.0.SecretID "id" {"File":{"Name":"f"}}
+            APPLIED C.Secrets.0.SecretName "key" {"File":{"Name":"f"}}
+            APPLIED C.Secrets.0.File.Name "key" {"File":{"Name":"f"}}
+            APPLIED C.Secrets.0.File.UID "5" {"File":{"Name":"f"}}
+            APPLIED C.Secrets.0.File.GID "6" {"File":{"Name":"f"}}
+            APPLIED C.Secrets.0.File.Mode 0 {"File":{"Name":"f"}}
+            WARNED C.Secrets.0.Version "1" {"File":{"Name":"f"}}
+            APPLIED C.Configs.0.ConfigID "id" {"File":{"Name":"f"}}
+            APPLIED C.Configs.0.ConfigName "page" {"File":{"Name":"f"}}
+            APPLIED C.Configs.0.File.Name "/page" {"File":{"Name":"f"}}
+            APPLIED C.Configs.0.File.UID "5" {"File":{"Name":"f"}}
+            APPLIED C.Configs.0.File.GID "6" {"File":{"Name":"f"}}
+            APPLIED C.Configs.0.File.Mode 256 {"File":{"Name":"f"}}
             REFUSED C.Configs.0.Runtime {} {"ConfigName":"page"}
-            WARNED C.Configs.0.Version "1" {"File":{}}
+            WARNED C.Configs.0.Version "1" {"File":{"Name":"f"}}
             APPLIED C.Isolation "process"
             APPLIED C.Sysctls {"net.core.somaxconn":"1"}
             APPLIED C.CapabilityAdd ["sys_time","NET_ADMIN"]
@@ -140,12 +140,13 @@ class ServiceSpecFieldsTest {
             APPLIED T.Placement.MaxReplicas 2
             APPLIED T.Placement.Platforms.0.Architecture "arm64" {}
             APPLIED T.Placement.Platforms.0.OS "linux" {}
-            APPLIED T.Networks.0.Target "front" {}
+            APPLIED T.Networks.0.Target "front" {"Target":"back"}
             APPLIED T.Networks.0.Aliases ["www"] {"Target":"front"}
             APPLIED T.Networks.0.DriverOpts {"a":"b"} {"Target":"front"}
             APPLIED T.LogDriver.Name "local"
             APPLIED T.LogDriver.Options {"a":"b"}
             APPLIED T.ForceUpdate 1
+            REFUSED T.ForceUpdate -1
             RETURNED T.Runtime "container"
             REFUSED T.Runtime "plugin"
             APPLIED Mode.Replicated.Replicas 0
@@ -165,7 +166,8 @@ class ServiceSpecFieldsTest {
             APPLIED RollbackConfig.Monitor 1000
             APPLIED RollbackConfig.MaxFailureRatio 0.2
             APPLIED RollbackConfig.Order "start-first"
-            APPLIED Networks.0.Target "front" {}
+            APPLIED Networks.0.Target "front" {"Target":"back"}
+            REFUSED Networks.0.Target "" {}
             APPLIED Networks.0.Aliases ["www"] {"Target":"front"}
             APPLIED Networks.0.DriverOpts {"a":"b"} {"Target":"front"}
             APPLIED EndpointSpec.Mode "dnsrr"

@@ -91,13 +91,16 @@ public final class ContainerLogs {
                 .with("stdout", query.stdout())
                 .with("stderr", query.stderr())
                 .with("tail", chunks < 0 ? "all" : Long.toString(chunks));
+        if (query.details()) {
+            call = call.with("details", true);
+        }
         if (query.since() > 0) {
             call = call.with("since", time(query.since()));
         }
         if (query.until() > 0) {
             call = call.with("until", time(query.until()));
         }
-        return new EngineLogs(http, http.open(call), container.terminal(), query.maxLineBytes());
+        return new EngineLogs(http, http.open(call), container.terminal(), query);
     }
 
     private static String time(long nanos) {

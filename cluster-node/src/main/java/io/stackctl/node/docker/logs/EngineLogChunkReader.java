@@ -24,12 +24,14 @@ final class EngineLogChunkReader {
 
     private final DataInputStream input;
     private final boolean terminal;
+    private final boolean details;
     /** Whether a line is incomplete. Used only with a TTY, which has a single stream. */
     private boolean inLine;
 
-    EngineLogChunkReader(InputStream input, boolean terminal) {
+    EngineLogChunkReader(InputStream input, boolean terminal, boolean details) {
         this.input = new DataInputStream(new BufferedInputStream(input));
         this.terminal = terminal;
+        this.details = details;
     }
 
     /**
@@ -59,15 +61,25 @@ final class EngineLogChunkReader {
         if (stream == SYSTEM_ERROR) {
             throw engineError(bytes);
         }
-        return Optional.of(EngineLogChunk.parse(bytes, stream == STDERR));
+        return Optional.of(EngineLogChunk.parse(bytes, stream == STDERR, details));
     }
 
     private Optional<EngineLogChunk> readRaw() throws IOException, RuntimeFailure {
         var bytes = new ByteArrayOutputStream();
+        int fullSize = EngineLogChunk.TIMESTAMP_LENGTH + EngineLogChunk.FULL_CHUNK_BYTES;
+        boolean inAttributes = false;
         int next = input.read();
         while (next >= 0) {
             bytes.write(next);
-            if (next == '\n' || bytes.size() == EngineLogChunk.TIMESTAMP_LENGTH + EngineLogChunk.FULL_CHUNK_BYTES) {
+            if (inAttributes) {
+                fullSize++;
+                inAttributes = next != ' ' && fullSize < LogLimits.MAX_FRAME_BYTES;
+            } else if (details && bytes.size() == EngineLogChunk.TIMESTAMP_LENGTH) {
+                inAttributes = EngineLogChunk.parse(bytes.toByteArray(), false, false)
+                        .nanos()
+                        .isPresent();
+            }
+            if (next == '\n' || bytes.size() == fullSize) {
                 break;
             }
             next = input.read();
@@ -75,7 +87,7 @@ final class EngineLogChunkReader {
         if (bytes.size() == 0) {
             return Optional.empty();
         }
-        var chunk = EngineLogChunk.parse(bytes.toByteArray(), false);
+        var chunk = EngineLogChunk.parse(bytes.toByteArray(), false, details);
         // Text without a timestamp is an error from the engine, unless it continues a line: some log drivers have
         // larger buffers, so a long line continues without another timestamp.
         if (chunk.nanos().isEmpty() && !inLine) {

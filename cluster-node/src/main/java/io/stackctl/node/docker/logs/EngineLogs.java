@@ -2,6 +2,7 @@ package io.stackctl.node.docker.logs;
 
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import io.stackctl.node.docker.ContainerRuntime.LogFrame;
+import io.stackctl.node.docker.ContainerRuntime.LogQuery;
 import io.stackctl.node.docker.ContainerRuntime.LogStream;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.http.EngineHttp;
@@ -21,11 +22,11 @@ final class EngineLogs implements LogStream {
     private boolean ended;
     private volatile boolean closed;
 
-    EngineLogs(EngineHttp http, Response response, boolean terminal, int maxLineBytes) {
+    EngineLogs(EngineHttp http, Response response, boolean terminal, LogQuery query) {
         this.http = http;
         this.response = response;
-        this.chunks = new EngineLogChunkReader(response.getBody(), terminal);
-        this.lines = new LogLines(maxLineBytes);
+        this.chunks = new EngineLogChunkReader(response.getBody(), terminal, query.details());
+        this.lines = new LogLines(query.maxLineBytes());
     }
 
     @Override

@@ -25,6 +25,7 @@ final class LogLines {
         private final ByteArrayOutputStream text = new ByteArrayOutputStream();
         private boolean started;
         private long nanos;
+        private String attributes = "";
     }
 
     /** {@code maxLineBytes} is the maximum line length in bytes; longer lines are split. */
@@ -40,6 +41,7 @@ final class LogLines {
         } else if (!line.started) {
             latestNanos = chunk.nanos().orElse(latestNanos);
             line.nanos = latestNanos;
+            line.attributes = chunk.attributes();
         }
         line.started = true;
         line.text.writeBytes(chunk.text().toArray());
@@ -54,7 +56,9 @@ final class LogLines {
         while (end > 0 && (text[end - 1] == '\n' || text[end - 1] == '\r')) {
             end--;
         }
-        completed.add(new LogFrame(line.nanos, line.equals(stderr), Bytes.of(Arrays.copyOf(text, end))));
+        boolean carriageReturn = end < text.length && text[end] == '\r';
+        completed.add(new LogFrame(
+                line.nanos, line.equals(stderr), Bytes.of(Arrays.copyOf(text, end)), line.attributes, carriageReturn));
         line.text.reset();
         line.started = false;
     }

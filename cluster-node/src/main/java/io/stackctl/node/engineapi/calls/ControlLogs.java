@@ -1,5 +1,6 @@
 package io.stackctl.node.engineapi.calls;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.stackctl.cluster.Bytes;
@@ -30,6 +31,7 @@ public final class ControlLogs implements Logs {
                 .setFollow(requested.follow())
                 .setStdout(requested.stdout())
                 .setStderr(requested.stderr())
+                .setDetails(requested.details())
                 .setTail(requested.tail().orElse(LogMarks.ALL));
         requested.since().ifPresent(since -> options.setSince(Nanos.of(since)));
         var warnings = new ArrayList<String>();
@@ -57,12 +59,14 @@ public final class ControlLogs implements Logs {
     }
 
     private static Line line(LogLine line) {
+        var text = line.getCarriageReturn() ? line.getText().concat(ByteString.copyFromUtf8("\r")) : line.getText();
         return new Line(
                 line.getTaskId(),
                 line.getServiceId(),
                 line.getNodeId(),
                 Nanos.instant(line.getNanos()),
                 line.getStderr(),
-                Bytes.of(line.getText().toByteArray()));
+                Bytes.of(text.toByteArray()),
+                line.getAttributes());
     }
 }

@@ -9,6 +9,7 @@ import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Lists and inspects the engine's containers, with the cluster's IDs and names for their networks, and without the pauses of backups. */
 final class ContainerReads implements SwarmEndpoints.Group {
@@ -36,37 +37,63 @@ final class ContainerReads implements SwarmEndpoints.Group {
     }
 
     /** A request that fails is forwarded unchanged, so that the client gets the engine's own error. */
-    private ApiResponse read(ApiPath path) {
+    private ApiResponse read(ApiPath path) throws ApiException {
+        Filters filters;
         try {
-            var networks = NetworkTranslation.of(cluster, engine);
-            if (networks.mappings().isEmpty() && pauses.isEmpty()) {
-                return ApiResponse.Proxied.UNCHANGED;
-            }
-            var query = new TreeMap<String, String>();
-            path.query()
-                    .keySet()
-                    .forEach(name -> query.put(name, path.parameter(name).orElse("")));
-            var filters = Filters.parseAnyKeys(path);
-            var mask = new PauseMask(pauses, engine, List.copyOf(filters.get(HEALTH)), System.nanoTime());
-            if (filters.has(NETWORK)) {
-                filters = filters.with(NETWORK, networks.filterValues(filters.get(NETWORK)));
-                query.put("filters", filters.json());
-            }
-            if (filters.has(HEALTH)) {
-                query.put(
-                        "filters",
-                        filters.with(HEALTH, mask.engineHealthFilter()).json());
-            }
-            var containers = String.join(",", engine.getAndEdit(path.version(), path.segments(), query, container -> {
-                networks.translateContainer(container);
-                mask.apply(container);
-            }));
-            return new ApiResponse.Buffered(
-                    200,
-                    Bodies.JSON_HEADERS,
-                    path.segments().size() == 2 ? "[" + containers + "]\n" : containers + "\n");
-        } catch (RuntimeFailure | ApiException failed) {
+            filters = Filters.parseAnyKeys(path);
+        } catch (ApiException invalid) {
             return ApiResponse.Proxied.UNCHANGED;
         }
+        var tasks = TaskFilter.of(isList(path) ? filters.get(TaskFilter.KEY) : List.of());
+        try {
+            return read(path, filters.with(TaskFilter.KEY, List.of()), tasks);
+        } catch (RuntimeFailure failed) {
+            if (tasks.isPresent()) {
+                // A forwarded request might succeed, and list tasks as plain containers.
+                throw new ApiException(failed.kind() == RuntimeFailure.Kind.REFUSED ? 400 : 500, failed.text());
+            }
+            return ApiResponse.Proxied.UNCHANGED;
+        }
+    }
+
+    private ApiResponse read(ApiPath path, Filters filters, Optional<TaskFilter> tasks) throws RuntimeFailure {
+        var networks = NetworkTranslation.of(cluster, engine);
+        if (networks.mappings().isEmpty() && pauses.isEmpty() && tasks.isEmpty()) {
+            return ApiResponse.Proxied.UNCHANGED;
+        }
+        var query = new TreeMap<String, String>();
+        path.query()
+                .keySet()
+                .forEach(name -> query.put(name, path.parameter(name).orElse("")));
+        var mask = new PauseMask(pauses, engine, List.copyOf(filters.get(HEALTH)), System.nanoTime());
+        var forEngine =
+                filters.has(NETWORK) ? filters.with(NETWORK, networks.filterValues(filters.get(NETWORK))) : filters;
+        if (filters.has(HEALTH)) {
+            forEngine = forEngine.with(HEALTH, mask.engineHealthFilter());
+        }
+        query.replace("filters", forEngine.json());
+        var limit = path.parameter("limit")
+                .filter(text -> text.matches("[1-9]\\d{0,8}"))
+                .map(Integer::valueOf);
+        if (limit.isPresent() && (tasks.isPresent() || filters.has(HEALTH))) {
+            // The limit applies after our own filtering. Any limit also selects stopped containers.
+            query.remove("limit");
+            query.put("all", "1");
+        }
+        var edited = engine.getAndEdit(path.version(), path.segments(), query, container -> {
+            if (tasks.isPresent() && !tasks.get().matches(container)) {
+                container.removeAll();
+                return;
+            }
+            networks.translateContainer(container);
+            mask.apply(container);
+        });
+        var containers = edited.stream().limit(limit.orElse(edited.size())).collect(Collectors.joining(","));
+        return new ApiResponse.Buffered(
+                200, Bodies.JSON_HEADERS, isList(path) ? "[" + containers + "]\n" : containers + "\n");
+    }
+
+    private static boolean isList(ApiPath path) {
+        return path.segments().size() == 2;
     }
 }

@@ -39,10 +39,18 @@ final class LogCalls implements SwarmEndpoints.Group {
             return Optional.empty();
         }
         return switch (path.getFirst()) {
-            case "services" -> Optional.of(request -> handle(request, service(cluster.state(), path.get(1))));
-            case "tasks" -> Optional.of(request -> handle(request, task(cluster.state(), path.get(1))));
+            case "services" ->
+                Optional.of(request -> handle(requireStream(request), service(cluster.state(), path.get(1))));
+            case "tasks" -> Optional.of(request -> handle(requireStream(request), task(cluster.state(), path.get(1))));
             default -> Optional.empty();
         };
+    }
+
+    private static ApiRequest requireStream(ApiRequest request) throws ApiException {
+        if (!request.path().flag("stdout") && !request.path().flag("stderr")) {
+            throw new ApiException(500, "Bad parameters: you must choose at least one stream");
+        }
+        return request;
     }
 
     private static Target service(ClusterState state, String nameOrId) throws ApiException {
@@ -61,11 +69,14 @@ final class LogCalls implements SwarmEndpoints.Group {
 
     private ApiResponse handle(ApiRequest request, Target target) throws ApiException {
         var path = request.path();
-        if (!path.flag("stdout") && !path.flag("stderr")) {
-            throw new ApiException(500, "Bad parameters: you must choose at least one stream");
-        }
         var options = new Logs.LogRequestOptions(
-                target.id(), path.flag("follow"), path.flag("stdout"), path.flag("stderr"), since(path), tail(path));
+                target.id(),
+                path.flag("follow"),
+                path.flag("stdout"),
+                path.flag("stderr"),
+                path.flag("details"),
+                since(path),
+                tail(path));
         var frames = new LogFrames(path.flag("details"), path.flag("timestamps"), target.terminal());
         var type = target.terminal() ? "raw-stream" : "multiplexed-stream";
         return new ApiResponse.Streamed(
@@ -86,13 +97,17 @@ final class LogCalls implements SwarmEndpoints.Group {
         }
     }
 
-    private static OptionalLong tail(ApiPath path) throws ApiException {
+    static OptionalLong tail(ApiPath path) throws ApiException {
         var text = path.parameter("tail").orElse("all");
         if (text.equals("all") || text.isEmpty()) {
             return OptionalLong.empty();
         }
         try {
-            return OptionalLong.of(Long.parseUnsignedLong(text));
+            long lines = Long.parseLong(text);
+            if (lines < 0) {
+                throw new ApiException(500, "negative tail values not supported");
+            }
+            return OptionalLong.of(lines);
         } catch (NumberFormatException invalid) {
             throw new ApiException(500, "tail value must be a positive integer or \"all\"");
         }

@@ -19,11 +19,12 @@ public interface Logs {
             boolean follow,
             boolean stdout,
             boolean stderr,
+            boolean details,
             Optional<Instant> since,
             OptionalLong tail) {}
 
-    /** One log line, with or without a trailing newline. */
-    record Line(String task, String service, String node, Instant at, boolean stderr, Bytes text) {}
+    /** One log line, with or without a trailing newline. {@code attributes} are the log driver's, in Docker's encoding. */
+    record Line(String task, String service, String node, Instant at, boolean stderr, Bytes text, String attributes) {}
 
     /** Receives lines. May block to apply backpressure. */
     interface Reader {

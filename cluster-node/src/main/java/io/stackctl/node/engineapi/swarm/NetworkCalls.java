@@ -88,7 +88,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         }
         var found = scope.isEmpty() ? networks.find(name) : networks.findInCluster(name);
         if (found.isPresent()) {
-            return inspect(found.get(), request.path().goFlag("verbose"));
+            return inspect(found.get(), StrictFlag.of(request.path(), "verbose"));
         }
         if (scope.equals(SWARM)) {
             return predefined(name).map(Bodies::of).orElseThrow(() -> ApiException.notFound("network", name));

@@ -67,12 +67,7 @@ final class ObjectCalls implements SwarmEndpoints.Group {
     }
 
     private ApiResponse service(ApiRequest request, String name) throws ApiException, InterruptedException {
-        var requested = request.path().parameter("insertDefaults").orElse("");
-        if (!requested.isEmpty() && !requested.matches("1|t|T|true|TRUE|True|0|f|F|false|FALSE|False")) {
-            throw ApiException.invalid("invalid value for insertDefaults: " + requested
-                    + ": strconv.ParseBool: parsing \"" + requested + "\": invalid syntax");
-        }
-        var defaults = request.path().goFlag("insertDefaults") ? DefaultValues.SHOWN : DefaultValues.LEFT_OUT;
+        var defaults = StrictFlag.of(request.path(), "insertDefaults") ? DefaultValues.SHOWN : DefaultValues.LEFT_OUT;
         var state = cluster.state();
         return Bodies.of(new ServiceReads(state).render(ServiceReads.find(state, name), defaults));
     }

@@ -47,7 +47,7 @@ final class ServiceReads {
 
     List<Fields> list(ApiPath path) throws ApiException {
         var filters = Filters.of(path, FILTER_KEYS);
-        boolean withStatus = path.goFlag("status");
+        boolean withStatus = StrictFlag.of(path, "status");
         var down = withStatus ? downNodes() : List.<NodeId>of();
         return all(state)
                 .filter(service -> matches(service, filters))

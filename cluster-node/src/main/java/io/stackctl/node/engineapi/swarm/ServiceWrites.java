@@ -57,8 +57,19 @@ final class ServiceWrites implements SwarmEndpoints.Group {
         var state = cluster.state();
         var name = "service-" + UUID.randomUUID().toString().substring(0, 8);
         var spec = read(body, NewService.of(name, "none"), state);
+        rejectNameInOtherCase(spec.name(), ServiceReads.all(state).map(Service::name));
         var id = changes.createService(spec, credentials(request), StackLabel.of(spec.labels()));
         return response(201, new Fields().text("ID", id), body.warnings());
+    }
+
+    /** Such services would share one DNS name. The leader refuses an identical name. */
+    static void rejectNameInOtherCase(String name, Stream<String> existing) throws ApiException {
+        if (existing.anyMatch(other -> other.equalsIgnoreCase(name) && !other.equals(name))) {
+            throw new ApiException(
+                    409,
+                    "rpc error: code = AlreadyExists desc = name conflicts with an existing object: service " + name
+                            + " already exists");
+        }
     }
 
     private static ApiResponse response(int status, Fields fields, List<String> warnings) {

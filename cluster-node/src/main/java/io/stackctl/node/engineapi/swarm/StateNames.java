@@ -15,16 +15,25 @@ import java.util.Optional;
 record StateNames(ClusterState state) implements IdResolver {
     @Override
     public String network(String nameOrId) {
-        return state.networks().get(new NetworkId(nameOrId)).map(Network::name).orElse(nameOrId);
+        return nameOrId.isEmpty()
+                ? nameOrId
+                : state.networks()
+                        .get(new NetworkId(nameOrId))
+                        .map(Network::name)
+                        .orElse(nameOrId);
     }
 
     @Override
     public Optional<ContentVersion> secret(String id) {
-        return state.secrets().get(new SecretId(id)).map(StoredSecret::version);
+        return id.isEmpty()
+                ? Optional.empty()
+                : state.secrets().get(new SecretId(id)).map(StoredSecret::version);
     }
 
     @Override
     public Optional<ContentVersion> config(String id) {
-        return state.configs().get(new ConfigId(id)).map(StoredConfig::version);
+        return id.isEmpty()
+                ? Optional.empty()
+                : state.configs().get(new ConfigId(id)).map(StoredConfig::version);
     }
 }

@@ -4,7 +4,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Trust;
 import io.stackctl.inspect.Fields;
-import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
@@ -78,6 +77,9 @@ final class SwarmCalls implements SwarmEndpoints.Group {
 
     private ApiResponse update(ApiRequest request) throws ApiException, InterruptedException {
         long version = Versions.of("swarm", request.path());
+        boolean rotateWorkerToken = StrictFlag.of(request.path(), "rotateWorkerToken");
+        boolean rotateManagerToken = StrictFlag.of(request.path(), "rotateManagerToken");
+        boolean rotateUnlockKey = StrictFlag.of(request.path(), "rotateManagerUnlockKey");
         var body = new RequestObject("Spec", Bodies.read(request));
         var state = cluster.state();
         Versions.check(version, SpecHashVersion.of(state));
@@ -92,20 +94,16 @@ final class SwarmCalls implements SwarmEndpoints.Group {
         } catch (SpecException invalid) {
             throw ApiException.of(invalid);
         }
-        rotate(request.path());
-        return Bodies.empty(200);
-    }
-
-    private void rotate(ApiPath path) throws ApiException, InterruptedException {
-        if (path.goFlag("rotateWorkerToken")) {
+        if (rotateWorkerToken) {
             var _ = changes.joinToken(Node.Role.WORKER, true);
         }
-        if (path.goFlag("rotateManagerToken")) {
+        if (rotateManagerToken) {
             var _ = changes.joinToken(Node.Role.MANAGER, true);
         }
-        if (path.goFlag("rotateManagerUnlockKey")) {
+        if (rotateUnlockKey) {
             var _ = changes.unlockKey(true);
         }
+        return Bodies.empty(200);
     }
 
     /** Clients send all settings. Unchanged and zero values are ignored. */

@@ -107,6 +107,26 @@ class ContainerLogsTest {
         pieces.add(new Piece(stream, text));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void attributesAreSeparatedFromEveryChunkOfALine(boolean ofTerminal) throws RuntimeFailure {
+        terminal = ofTerminal;
+        var stamp = STAMP.format(Instant.ofEpochSecond(1_800_000_000));
+        var full = "x".repeat(EngineLogChunk.FULL_CHUNK_BYTES);
+        keep(1, stamp + "a=b+c " + full);
+        keep(1, stamp + "a=b+c the end\r\n");
+        keep(1, stamp + " " + full);
+        keep(1, stamp + "  d=e\n");
+
+        try (var logs = runtime.logs("c1", new LogQuery(false, 0, 0, -1, true, true, 1 << 20, true))) {
+            assertThat(List.of(logs.next().orElseThrow(), logs.next().orElseThrow()))
+                    .map(line -> new String(line.text().toArray(), StandardCharsets.UTF_8) + "|" + line.attributes()
+                            + "|" + line.carriageReturn())
+                    .containsExactly(full + "the end|a=b+c|true", full + " d=e||false");
+            assertThat(logs.next()).isEmpty();
+        }
+    }
+
     private List<String> read(long tail) throws RuntimeFailure {
         var lines = new ArrayList<String>();
         try (var logs = runtime.logs("c1", new LogQuery(false, 0, 0, tail, true, true))) {

@@ -75,7 +75,7 @@ class DockerNamesTest {
     })
     void aLineOfALogBeginsWithItsTime(String line, long nanos, String text) {
         var lines = new LogLines(100);
-        lines.add(EngineLogChunk.parse((line + "\n").getBytes(StandardCharsets.UTF_8), true));
+        lines.add(EngineLogChunk.parse((line + "\n").getBytes(StandardCharsets.UTF_8), true, false));
         var frame = lines.next().orElseThrow();
 
         assertThat(frame.nanos()).isEqualTo(nanos);

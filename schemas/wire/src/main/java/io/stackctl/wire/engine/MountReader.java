@@ -20,20 +20,20 @@ final class MountReader {
     private static MountSpec read(RequestObject mount) throws SpecException {
         var target = mount.text("Target");
         boolean readOnly = mount.flag("ReadOnly");
-        var type = mount.text("Type");
+        var type = mount.keyword("Type");
         // As in Docker on Linux, Consistency has no effect; inspect only returns it.
         var _ = mount.text("Consistency");
-        return switch (type) {
+        return switch (type.isEmpty() ? defaultType(mount.text("Source")) : type) {
             case "bind" -> {
                 var options = mount.object("BindOptions");
                 yield new MountSpec.Bind(
                         mount.text("Source"),
                         target,
                         readOnly,
-                        options.optionalText("Propagation"),
+                        Optional.of(options.keyword("Propagation")).filter(mode -> !mode.isEmpty()),
                         options.flag("CreateMountpoint"));
             }
-            case "", "volume" -> volume(mount, target, readOnly);
+            case "volume" -> volume(mount, target, readOnly);
             case "tmpfs" -> {
                 var options = mount.object("TmpfsOptions");
                 int mode = options.count("Mode");
@@ -47,6 +47,11 @@ final class MountReader {
             default ->
                 throw new SpecException("invalid MountType: \"" + type + "\": must be bind, volume, tmpfs or npipe");
         };
+    }
+
+    /** Docker's default is a bind mount, which works only with an absolute source. */
+    static String defaultType(String source) {
+        return source.startsWith("/") ? "bind" : "volume";
     }
 
     private static MountSpec volume(RequestObject mount, String target, boolean readOnly) throws SpecException {

@@ -100,6 +100,13 @@ public final class RequestObject {
         return Optional.of(text(name)).filter(text -> !text.isEmpty());
     }
 
+    /** Reads one of the enumerations whose case Docker ignores, in lower case. */
+    String keyword(String name) throws SpecException {
+        var keyword = text(name).toLowerCase(Locale.ROOT);
+        recordAccepted(name, Value.of(keyword));
+        return keyword;
+    }
+
     public boolean flag(String name) throws SpecException {
         boolean set = field(name, "bool", JsonNode::isBoolean).booleanValue(false);
         recordAccepted(name, Value.of(set));
@@ -155,8 +162,9 @@ public final class RequestObject {
         field(
                         name,
                         "map[string]string",
-                        json -> json.isObject() && json.valueStream().allMatch(JsonNode::isString))
-                .forEachEntry((key, value) -> pairs.put(key, value.stringValue()));
+                        json -> json.isObject()
+                                && json.valueStream().allMatch(value -> value.isString() || value.isNull()))
+                .forEachEntry((key, value) -> pairs.put(key, value.isNull() ? "" : value.stringValue()));
         recordAccepted(name, Value.of(pairs));
         return pairs;
     }

@@ -53,7 +53,7 @@ public final class SpecReader {
         var endpoint = spec.object("EndpointSpec");
         var mode =
                 EnumValues.parse(EndpointMode.class, endpoint.text("Mode"), Defaults.ENDPOINT_MODE, "resolution mode");
-        return new ServiceSpec(
+        var read = new ServiceSpec(
                 spec.text("Name").isEmpty() ? previous.name() : spec.text("Name"),
                 spec.pairs("Labels"),
                 new ContainerReader(previous, idResolver).read(task),
@@ -72,6 +72,8 @@ public final class SpecReader {
                 previous.preDeploy(),
                 previous.schedule(),
                 SubmittedForm.NONE);
+        SwarmRules.check(read, previous);
+        return read;
     }
 
     private static Mode mode(RequestObject mode) throws SpecException {
@@ -224,7 +226,7 @@ public final class SpecReader {
         var specs = new ArrayList<PortSpec>();
         for (var port : ports) {
             var mode = EnumValues.parse(
-                    PortSpec.PublishMode.class, port.text("PublishMode"), Defaults.PUBLISH_MODE, "PublishMode");
+                    PortSpec.PublishMode.class, port.keyword("PublishMode"), Defaults.PUBLISH_MODE, "PublishMode");
             if (mode == PortSpec.PublishMode.INGRESS && endpoint == EndpointMode.DNSRR) {
                 throw new SpecException("EndpointSpec: port published with ingress mode can't be used with dnsrr mode");
             }
@@ -244,7 +246,7 @@ public final class SpecReader {
                     + ": must be between 1 and 65535");
         }
         var protocol =
-                EnumValues.parse(PortSpec.Protocol.class, port.text("Protocol"), Defaults.PROTOCOL, "port protocol");
+                EnumValues.parse(PortSpec.Protocol.class, port.keyword("Protocol"), Defaults.PROTOCOL, "port protocol");
         var publishedPort = published == 0 ? Optional.<Integer>empty() : Optional.of(published);
         var existing = previous.ports().stream()
                 .filter(candidate -> candidate.target() == target

@@ -122,7 +122,11 @@ public final class SubmittedJson {
                 fields.putIfAbsent("CredentialSpec", Value.nothing());
                 fields.putIfAbsent("SELinuxContext", Value.nothing());
             }
-            case "Mounts" -> fields.putIfAbsent("Type", Value.of("volume"));
+            case "Mounts" ->
+                fields.putIfAbsent(
+                        "Type",
+                        Value.of(MountReader.defaultType(
+                                fields.getOrDefault("Source", Value.of("")).text())));
             case "Networks" ->
                 fields.computeIfPresent(
                         "Target",
