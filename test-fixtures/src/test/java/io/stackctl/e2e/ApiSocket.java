@@ -9,6 +9,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
@@ -18,8 +19,12 @@ record ApiSocket(Path socket) {
     static final JsonMapper JSON = new JsonMapper();
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] (\\d{3}) .*");
 
-    /** A response. {@code body} is a missing node if it is not JSON. */
-    record Response(int status, JsonNode body) {}
+    /** A response. {@code body} is a missing node if it is not JSON, and the first value of a stream. */
+    record Response(int status, JsonNode body, String text) {}
+
+    Response delete(String target) throws IOException {
+        return query("DELETE " + target, "");
+    }
 
     Response get(String target) throws IOException {
         return query("GET " + target, "");
@@ -50,8 +55,11 @@ record ApiSocket(Path socket) {
             return new Response(
                     Integer.parseInt(status.group(1)),
                     head.contains("application/json") && !head.contains("chunked")
-                            ? JSON.readTree(response.substring(end))
-                            : MissingNode.getInstance());
+                            ? JSON.reader()
+                                    .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                                    .readTree(response.substring(end))
+                            : MissingNode.getInstance(),
+                    response.substring(end + 4));
         }
     }
 }
