@@ -9,6 +9,7 @@ import io.stackctl.spec.Platform;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -87,6 +88,8 @@ class RegistryMessagesTest {
     }
 
     private static void unchecked(String... words) {
+        // Beside the deploy, because each waits a minute for a silent registry.
+        var diff = CompletableFuture.supplyAsync(() -> host.query("diff", "-c", file, "words"));
         var ended = host.query("deploy", "-c", file, "words");
         assertThat(ended.code()).as(ended.all()).isZero();
         assertThat(ended.errors())
@@ -94,8 +97,7 @@ class RegistryMessagesTest {
                 .contains(words)
                 .contains("no known changes: could not check the image of words_app");
         assertThat(ended.errors().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThan(700));
-        var diff = host.query("diff", "-c", file, "words");
-        assertThat(diff.output()).contains("no known changes").contains(words);
+        assertThat(diff.join().output()).contains("no known changes").contains(words);
     }
 
     @Test
