@@ -66,6 +66,8 @@ class RegistryCredentialDeliveryTest {
     /** The credentials whose lookups fail without a verdict. */
     private volatile List<RegistryLogin> unavailableFor = List.of();
 
+    private volatile String outageMessage = "503 Service Unavailable";
+
     private ProcessCluster cluster;
     private ManagedChannel channel;
 
@@ -87,7 +89,7 @@ class RegistryCredentialDeliveryTest {
         requested.put(image, with);
         lookups.incrementAndGet();
         if (with.filter(unavailableFor::contains).isPresent()) {
-            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "503 Service Unavailable");
+            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, outageMessage);
         }
         if (!with.equals(Optional.of(login)) && !with.equals(Optional.of(login("another")))) {
             throw new RuntimeFailure(RuntimeFailure.Kind.LOGIN, "no basic auth credentials");
@@ -238,6 +240,37 @@ class RegistryCredentialDeliveryTest {
         var stored = cluster.state().logins().values().toList();
         deploy(APP, Optional.of(login("outdated")));
         assertThat(cluster.state().logins().values().toList()).isEqualTo(stored);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aManagerThatCannotConnectTakesANewLoginUnlessTheImageWasResolved(boolean resolved) {
+        outageMessage = "dial tcp: lookup private.example: no such host";
+        unavailableFor = List.of(login, login("another"));
+        var first = resolved ? APP + "@sha256:" + "0a".repeat(32) : APP;
+        cluster.engine().offerImage(first, login);
+        deploy(first, Optional.of(login));
+        running(first);
+        var stored = cluster.state().logins().values().toList();
+
+        deploy(APP_2, Optional.of(login("another")));
+
+        assertThat(cluster.state().logins().values().toList().equals(stored)).isEqualTo(resolved);
+    }
+
+    @Test
+    void aDeniedPullStillCountsWhileAnotherVersionRuns() {
+        unavailableFor = List.of(login, login("another"));
+        cluster.engine().offerImage(APP_2, login("another"));
+        deploy(APP_2, Optional.of(login));
+        Await.until("a rejected task", LIMIT, () -> tasks().anyMatch(task -> task.status().phase() == Phase.REJECTED));
+        deploy(APP, Optional.empty());
+        running(APP);
+
+        var reply = deploy(APP_2, Optional.of(login("another")));
+
+        assertThat(reply.getWarningsList()).noneMatch(warning -> warning.contains("keeps its stored credentials"));
+        running(APP_2);
     }
 
     @Test

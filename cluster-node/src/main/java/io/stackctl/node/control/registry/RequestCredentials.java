@@ -1,5 +1,7 @@
 package io.stackctl.node.control.registry;
 
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.SealedLogin;
@@ -65,7 +67,7 @@ public final class RequestCredentials {
         return new RequestCredentials(state, logins, new TreeMap<>(), new RegistryQueries());
     }
 
-    /** Tries the sent credentials wherever they would replace other ones, and drops those that fail, unless only the stored ones are known to be rejected. */
+    /** Tries the sent credentials wherever they would replace other ones, and drops those that fail, unless the stored ones are no better. */
     RequestCredentials verified(ImageDigests.Registry registry, List<ServiceSpec> services) {
         List<ServiceSpec> affected =
                 services.stream().filter(this::replacesStored).toList();
@@ -79,7 +81,7 @@ public final class RequestCredentials {
         for (ServiceSpec service : affected) {
             String image = service.container().image();
             if (lookups.denied().contains(image)
-                    || (lookups.isInconclusive(service) && !storedOnly.areRejected(registry, service))) {
+                    || (lookups.isInconclusive(service) && !storedOnly.areReplaceable(registry, service))) {
                 warnings.put(
                         service.name(),
                         "service " + service.name() + " keeps its stored credentials for image " + image + ": "
@@ -89,25 +91,36 @@ public final class RequestCredentials {
         return new RequestCredentials(state, sent, warnings, queries);
     }
 
-    private boolean areRejected(ImageDigests.Registry registry, ServiceSpec service) {
+    /** Whether credentials that could not be checked may replace these. */
+    private boolean areReplaceable(ImageDigests.Registry registry, ServiceSpec service) {
         var lookups = RegistryLookups.of(registry, List.of(service), this);
-        return lookups.isInconclusive(service)
-                ? wasLatestPullDenied(service)
-                : !lookups.denied().isEmpty();
+        if (!lookups.isInconclusive(service)) {
+            return !lookups.denied().isEmpty();
+        }
+        return isOutOfReach(lookups, service) || hasDeniedPull(service);
     }
 
-    /** Where only the workers can reach a registry, their pulls are the only sign that credentials have expired. */
-    private boolean wasLatestPullDenied(ServiceSpec service) {
+    /** Where only the workers can reach a registry, no image gets a digest, and no rotated token could pass a check. */
+    private boolean isOutOfReach(RegistryLookups lookups, ServiceSpec service) {
+        return lookups.failed().values().stream().anyMatch(RegistryAccess::isConnectionFailure)
+                && Lookup.serviceByName(state, service.name())
+                        .map(state::spec)
+                        .filter(live -> !live.container().image().contains("@"))
+                        .isPresent();
+    }
+
+    /** Checks the latest pull of each version, because the tasks of a rollback start from an image that is present. */
+    private boolean hasDeniedPull(ServiceSpec service) {
         var id = LoginPlans.serviceId(state, service.name());
-        return state.tasks()
+        var latestBySpec = state.tasks()
                 .values()
                 .filter(task -> id.equals(Optional.of(task.key().service())))
                 .filter(task -> PHASES_AFTER_PULL.contains(task.status().phase()))
-                .max(Comparator.comparing(Task::createdAt))
+                .collect(Collectors.toMap(Task::spec, task -> task, BinaryOperator.maxBy(Comparator.comparing(Task::createdAt))));
+        return latestBySpec.values().stream()
                 .filter(task -> task.status().phase() == Phase.REJECTED)
-                .flatMap(task -> task.status().error())
-                .filter(RegistryAccess::isDenial)
-                .isPresent();
+                .flatMap(task -> task.status().error().stream())
+                .anyMatch(RegistryAccess::isDenial);
     }
 
     RegistryQueries queries() {
