@@ -7,6 +7,7 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
+import io.stackctl.wire.PastedSecrets;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -107,8 +108,8 @@ class SecretsInErrorsTest {
                 "cluster backup -o " + directory.resolve("out") + " --passphrase-file",
                 "backup repository add far /b --credentials-file");
         for (var command : commands) {
-            // The second is too long for a file name, which is a different error.
-            for (var secret : List.of(MARKER, MARKER.repeat(20))) {
+            // The last is too long for a file name, which is a different error.
+            for (var secret : List.of(MARKER, "/" + MARKER, "a/" + MARKER, MARKER.repeat(20))) {
                 var run = CommandRun.of(new FakeCluster(), (command + " " + secret).split(" ", -1));
                 assertThat(run.err()).contains("cannot read the file with the ").doesNotContain(MARKER);
             }
@@ -135,6 +136,27 @@ class SecretsInErrorsTest {
                 .startsWith("invalid host ssh://root[hidden]m1: expected");
         var bucket = "https://127.0.0.1:1/company-backups-2026-europe";
         assertThat(failure(Map.of(), List.of("-H", bucket, "ls"))).contains(bucket);
+    }
+
+    @Test
+    void ordinaryAddressesAndDigestsAreNotHidden() {
+        for (var value : List.of(
+                "ssh://root@m1,ssh://root@m2",
+                "ssh://root@m1:22,ssh://root@m2:22",
+                "ssh://[::1]:22,ssh://root@m2",
+                "https://registry.example:5000/app@sha256:" + "0a".repeat(32),
+                "https://git.example/shop/commit/" + "0a".repeat(20))) {
+            assertThat(PastedSecrets.hide(value, List.of(value))).isEqualTo(value);
+        }
+    }
+
+    @Test
+    void aMistypedPathIsNamed() {
+        for (var path : List.of("absent.txt", "./absent", directory + "/absent")) {
+            assertThat(CommandRun.of(new FakeCluster(), "secret", "create", "db", path)
+                            .err())
+                    .isEqualTo("cannot read " + path + ": no such file or directory\n");
+        }
     }
 
     /** Paths and addresses get every secret. To keep the test short, the other arguments get one each, in turn. */

@@ -263,7 +263,10 @@ class RegistryCredentialDeliveryTest {
         unavailableFor = List.of(login, login("another"));
         cluster.engine().offerImage(APP_2, login("another"));
         deploy(APP_2, Optional.of(login));
-        Await.until("a rejected task", LIMIT, () -> tasks().anyMatch(task -> task.status().phase() == Phase.REJECTED));
+        Await.until(
+                "a rejected task",
+                LIMIT,
+                () -> tasks().anyMatch(task -> task.status().phase() == Phase.REJECTED));
         deploy(APP, Optional.empty());
         running(APP);
 

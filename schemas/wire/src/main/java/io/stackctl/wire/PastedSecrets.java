@@ -28,16 +28,18 @@ public final class PastedSecrets {
             // A JWT.
             Pattern.compile("\\b(eyJ[\\w-]++\\.[\\w-]{12,}+\\.[\\w-]*)"),
             // Access tokens of GitHub, GitLab and Docker Hub.
-            Pattern.compile("\\b(?:gh[opsu]_|github_pat_|glpat-|dckr_pat_)([\\w-]{20,})"),
+            Pattern.compile("\\b(?:gh[opsu]_(?=\\p{Alnum}{20})|github_pat_|glpat-|dckr_pat_)([\\w-]{20,})"),
             // The content of Docker's config.json.
             Pattern.compile("\"(?:auth|password|identitytoken)\"\\s*:\\s*(\"[^\"]+\")"),
             // A URL's password, with its delimiters so that a short one does not match ordinary words.
-            Pattern.compile("://[^/:\\s]*+(:\\S+@)"),
+            // The colon of a port, of an IPv6 address or of the next URL in a list does not start one.
+            Pattern.compile("://[^/:\\[\\s]*+(?!://|:\\d{1,5}[/,])(:\\S+@)"),
             Pattern.compile("https?://([^/:@\\s]{12,})@"));
 
     private static final Pattern BASE64 = Pattern.compile("([A-Za-z0-9+/]{40}[A-Za-z0-9+/\\s\\\\]*)");
     private static final Pattern URL_PATH = Pattern.compile("https?://[^/?\\s]++(\\S+)");
-    private static final Pattern LONG_SEGMENT = Pattern.compile("([\\w%-]{20,})");
+    /** Commits and digests are public, and messages need them in image references. */
+    private static final Pattern LONG_SEGMENT = Pattern.compile("(?<![\\w%-]|/commits?/|sha256:)([\\w%-]{20,})");
     /** Tells a token or a UUID from the name of a bucket, which consists of lowercase words. */
     private static final Pattern RANDOM = Pattern.compile("[A-Z]|[a-z0-9]{20}|[0-9a-f]{4}-[0-9a-f]{12}");
 
@@ -45,6 +47,11 @@ public final class PastedSecrets {
 
     public static boolean containsSecret(String input) {
         return !find(input).isEmpty();
+    }
+
+    /** Removes the user and password from an engine's address. The daemon accepts them, but does not use them. */
+    public static String withoutLogin(String address) {
+        return address.replaceFirst("\\b((?:tcp|https?)://)[^/\\s]*@", "$1");
     }
 
     /** Returns the message without the secrets that the inputs contain. */

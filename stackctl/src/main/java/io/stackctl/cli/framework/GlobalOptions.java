@@ -14,7 +14,7 @@ import picocli.CommandLine.ScopeType;
 public final class GlobalOptions {
     public static final String HOST_VARIABLE = "STACKCTL_HOST";
     public static final String CONTEXT_VARIABLE = "STACKCTL_CONTEXT";
-    static final String CERTIFICATE_VARIABLE = "STACKCTL_CERTIFICATE";
+    public static final String CERTIFICATE_VARIABLE = "STACKCTL_CERTIFICATE";
 
     @Option(
             names = {"-H", "--host"},

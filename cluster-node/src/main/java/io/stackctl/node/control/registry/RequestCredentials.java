@@ -1,7 +1,5 @@
 package io.stackctl.node.control.registry;
 
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.SealedLogin;
@@ -23,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The registry credentials for one request. Credentials sent with the request take precedence over those stored in the
@@ -116,7 +116,8 @@ public final class RequestCredentials {
                 .values()
                 .filter(task -> id.equals(Optional.of(task.key().service())))
                 .filter(task -> PHASES_AFTER_PULL.contains(task.status().phase()))
-                .collect(Collectors.toMap(Task::spec, task -> task, BinaryOperator.maxBy(Comparator.comparing(Task::createdAt))));
+                .collect(Collectors.toMap(
+                        Task::spec, task -> task, BinaryOperator.maxBy(Comparator.comparing(Task::createdAt))));
         return latestBySpec.values().stream()
                 .filter(task -> task.status().phase() == Phase.REJECTED)
                 .flatMap(task -> task.status().error().stream())

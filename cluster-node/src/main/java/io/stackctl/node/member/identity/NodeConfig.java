@@ -3,6 +3,7 @@ package io.stackctl.node.member.identity;
 import io.stackctl.node.metrics.MetricsAddress;
 import io.stackctl.wire.PastedSecrets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,20 +103,14 @@ public record NodeConfig(
     /** Parses the process arguments. Accepts both {@code --name value} and {@code --name=value}. */
     public static Parsed parse(String[] arguments, Map<String, String> environment) {
         // The settings appear in logs, errors and file names.
-        for (int index = 0; index < arguments.length; index++) {
-            if (PastedSecrets.containsSecret(arguments[index])) {
-                return misplacedSecret("argument " + (index + 1));
+        var settings = Arrays.stream(arguments).map(PastedSecrets::withoutLogin).toArray(String[]::new);
+        for (int index = 0; index < settings.length; index++) {
+            if (PastedSecrets.containsSecret(settings[index])) {
+                return new Parsed.Invalid("argument " + (index + 1)
+                        + " contains a key, token or password, but must be a path, address or name; see stackd --help");
             }
         }
-        if (PastedSecrets.containsSecret(environment.getOrDefault(CREDENTIALS, ""))) {
-            return misplacedSecret("$" + CREDENTIALS);
-        }
-        return parseOptions(arguments, environment);
-    }
-
-    private static Parsed misplacedSecret(String place) {
-        return new Parsed.Invalid(
-                place + " contains a key, token or password, but must be a path, address or name; see stackd --help");
+        return parseOptions(settings, environment);
     }
 
     private static Parsed parseOptions(String[] arguments, Map<String, String> environment) {
@@ -185,7 +180,9 @@ public record NodeConfig(
                 host,
                 engine,
                 metrics,
-                Optional.ofNullable(environment.get(CREDENTIALS)).map(Path::of),
+                Optional.ofNullable(environment.get(CREDENTIALS))
+                        .filter(directory -> !PastedSecrets.containsSecret(directory))
+                        .map(Path::of),
                 dockerApi,
                 safeMode);
     }

@@ -34,12 +34,21 @@ class NodeConfigTest {
     }
 
     @Test
+    void settingsThatWorkAreNotRefusedAsSecrets() {
+        var plain = parse("--docker-host", "tcp://127.0.0.1:2375");
+        assertThat(parse("--docker-host", "tcp://user:unused@127.0.0.1:2375")).isEqualTo(plain);
+        assertThat(parse("--docker-host=tcp://user:unused@127.0.0.1:2375")).isEqualTo(plain);
+        assertThat(parse("--data-dir", "/srv/ghs_production_cluster_data")).isInstanceOf(Parsed.Valid.class);
+    }
+
+    @Test
     void aSecretInAnySettingIsRefusedWithoutBeingRepeated() {
         var marker = "Zq7Marker0Xw9Kd3Vb5Tn8Lp";
         var results = new ArrayList<NodeConfig.Parsed>();
         for (var secret : List.of(
-                "SWMKEY-1-" + marker, "tcp://user:" + marker + "@host", "-----BEGIN PRIVATE KEY-----\n" + marker)) {
-            results.add(NodeConfig.parse(new String[0], Map.of("CREDENTIALS_DIRECTORY", secret)));
+                "SWMKEY-1-" + marker, "ssh://user:" + marker + "@host", "-----BEGIN PRIVATE KEY-----\n" + marker)) {
+            assertThat(NodeConfig.parse(new String[0], Map.of("CREDENTIALS_DIRECTORY", secret)))
+                    .isEqualTo(parse());
             Pattern.compile("--[a-z-]+").matcher(NodeConfig.USAGE).results().forEach(option -> {
                 results.add(NodeConfig.parse(new String[] {option.group(), secret}, Map.of()));
                 results.add(NodeConfig.parse(new String[] {option.group() + "=" + secret}, Map.of()));

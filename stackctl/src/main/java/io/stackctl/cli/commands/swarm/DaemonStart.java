@@ -7,6 +7,7 @@ import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.FileErrors;
+import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.wire.PastedSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,8 +55,10 @@ final class DaemonStart {
                         log, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }
             long logOffset = Files.size(log);
-            var process = new ProcessBuilder(command(program))
-                    .redirectInput(new java.io.File("/dev/null"))
+            var builder = new ProcessBuilder(command(program));
+            // The variable can hold a private key, which must not outlive the job in the daemon's environment.
+            builder.environment().remove(GlobalOptions.CERTIFICATE_VARIABLE);
+            var process = builder.redirectInput(new java.io.File("/dev/null"))
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .redirectErrorStream(true)
                     .start();
@@ -87,7 +90,7 @@ final class DaemonStart {
                 dataDirectory.toString(),
                 "--host",
                 context.host().toString()));
-        engine.ifPresent(address -> command.addAll(List.of("--docker-host", address)));
+        engine.ifPresent(address -> command.addAll(List.of("--docker-host", PastedSecrets.withoutLogin(address))));
         return command;
     }
 
