@@ -1,26 +1,33 @@
 package io.stackctl.template;
 
+import java.util.stream.IntStream;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 
 /** Go's escaping functions: {@code html js urlquery}. */
 final class Escapes {
-    private Escapes() {}
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
+private Escapes() {}
 
     static void addTo(Map<String, TemplateFunction> functions) {
-        functions.put("html", arguments -> escapeEach(arguments, Escapes::html));
-        functions.put("js", arguments -> escapeEach(arguments, Escapes::js));
-        functions.put("urlquery", arguments -> Value.of(query(text(arguments))));
+        functions.put("html", arguments -> escapeEach("html", text(arguments).codePoints(), Escapes::html));
+        functions.put("js", arguments -> escapeEach("js", text(arguments).codePoints(), Escapes::js));
+        functions.put("urlquery", arguments -> escapeEach("urlquery", Utf8.bytes(text(arguments)), Escapes::query));
     }
 
     private static String text(List<Value> arguments) {
         return String.join("", arguments.stream().map(Value::text).toList());
     }
 
-    private static Value escapeEach(List<Value> arguments, IntFunction<String> escape) {
+    private static Value escapeEach(String function, IntStream units, IntFunction<String> escape) {
         var out = new StringBuilder();
-        text(arguments).codePoints().forEach(codePoint -> out.append(escape.apply(codePoint)));
+        units.forEach(unit -> {
+out.append(escape.apply(unit));
+Functions.checkLength(function, out.length());
+});
         return Value.of(out.toString());
     }
 
@@ -41,18 +48,13 @@ final class Escapes {
             case '\\' -> "\\\\";
             case '\'' -> "\\'";
             case '"' -> "\\\"";
-            case '<', '>', '&', '=' -> String.format("\\u%04X", codePoint);
-            default -> codePoint < ' ' ? String.format("\\u%04X", codePoint) : Character.toString(codePoint);
+            case '<', '>', '&', '=' -> "\\u" + HEX.toHexDigits((char) codePoint);
+            default -> codePoint < ' ' ? "\\u" + HEX.toHexDigits((char) codePoint) : Character.toString(codePoint);
         };
     }
 
-    private static String query(String text) {
-        var out = new StringBuilder();
-        for (int octet : Utf8.bytes(text)) {
-            char c = (char) octet;
-            boolean plain = (c < 0x80 && Character.isLetterOrDigit(c)) || "-_.~".indexOf(c) >= 0;
-            out.append(plain ? String.valueOf(c) : c == ' ' ? "+" : String.format("%%%02X", (int) c));
-        }
-        return out.toString();
-    }
+    private static String query(int octet) {
+boolean plain = (octet < 0x80 && Character.isLetterOrDigit(octet)) || "-_.~".indexOf(octet) >= 0;
+return plain ? Character.toString(octet) : octet == ' ' ? "+" : "%" + HEX.toHexDigits((byte) octet);
+}
 }

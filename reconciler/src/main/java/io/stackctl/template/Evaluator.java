@@ -23,6 +23,9 @@ final class Evaluator {
 
     private record Variable(String name, Value value) {}
 
+/** The functions that never convert a whole collection to text. */
+private static final Set<String> NON_PRINTING = Set.of("and", "or", "not", "len", "index", "slice", "eq", "ne");
+
     private final Map<String, TemplateFunction> functions;
     private final StringBuilder out = new StringBuilder();
     private final List<Variable> variables = new ArrayList<>();
@@ -115,7 +118,8 @@ final class Evaluator {
 
     private void range(Node.Range range, Value dot) {
         List<Variable> elements = elements(value(range.over(), dot));
-        if (elements.isEmpty()) {
+        elements.forEach(element -> budget.step(1 + element.name().length()));
+if (elements.isEmpty()) {
             walk(range.otherwise(), dot);
             return;
         }
@@ -205,7 +209,8 @@ final class Evaluator {
     }
 
     private Value call(String name, List<Operand> operands, Value dot, Optional<Value> piped) {
-        if (operands.isEmpty() && piped.isEmpty()) {
+        budget.step(1);
+if (operands.isEmpty() && piped.isEmpty()) {
             if (name.equals("print") || name.equals("println")) {
                 return function(name).call(List.of());
             }
@@ -222,6 +227,9 @@ final class Evaluator {
         }
         piped.ifPresent(arguments::add);
         arguments.forEach(budget::spend);
+if (strict && !NON_PRINTING.contains(name)) {
+arguments.forEach(argument -> budget.step(argument.text().length()));
+}
         return budget.spend(function(name)
                 .call(
                         name.equals("json")
@@ -235,7 +243,8 @@ final class Evaluator {
     }
 
     private Value evaluate(Operand operand, Value dot) {
-        return switch (operand) {
+        budget.step(1);
+return switch (operand) {
             case Operand.Literal(var value) -> value;
             case Operand.Function(var name) -> call(name, List.of(), dot, Optional.empty());
             case Operand.Dot(var names) -> resolvePath(dot, names);
@@ -248,7 +257,8 @@ final class Evaluator {
     private Value resolvePath(Value from, List<String> names) {
         Value current = from;
         for (String name : names) {
-            current = field(current, name);
+            budget.step(name.length());
+current = field(current, name);
         }
         return current;
     }
@@ -295,7 +305,8 @@ final class Evaluator {
 
     private int indexOfVariable(String name) {
         for (int i = variables.size() - 1; i >= 0; i--) {
-            if (variables.get(i).name().equals(name)) {
+            budget.step(1 + name.length());
+if (variables.get(i).name().equals(name)) {
                 return i;
             }
         }

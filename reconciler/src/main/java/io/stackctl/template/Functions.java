@@ -16,7 +16,9 @@ final class Functions {
     static final Map<String, TemplateFunction> ROW_FUNCTIONS = rowFunctions();
     static final Map<String, TemplateFunction> HEADER_FUNCTIONS = headerFunctions();
 
-    private Functions() {}
+    private static final int MAX_LENGTH = 16 << 20;
+
+private Functions() {}
 
     /** The functions available to every template. */
     private static Map<String, TemplateFunction> builtins() {
@@ -163,8 +165,9 @@ final class Functions {
 
     private static Value join(List<Value> arguments) {
         if (twoArguments("join", arguments).getFirst() instanceof Value.Items(var items)) {
-            return Value.of(String.join(
-                    text("join", arguments.get(1)),
+            var separator = text("join", arguments.get(1));
+checkLength("join", (long) separator.length() * (items.size() - 1));
+return Value.of(String.join(separator,
                     items.stream().map(Value::text).toList()));
         }
         throw callError("join", "expected a list");
@@ -220,7 +223,12 @@ final class Functions {
         throw callError(function, "wrong type for value; expected string; got " + value.kind());
     }
 
-    static TemplateException callError(String function, String message) {
+    /** For functions whose result can be much longer than their arguments. The budget is charged only afterward. */
+static void checkLength(String function, long length) {
+if (length > MAX_LENGTH) { throw callError(function, "the output is too long"); }
+}
+
+static TemplateException callError(String function, String message) {
         return TemplateException.executing("error calling " + function + ": " + message);
     }
 }

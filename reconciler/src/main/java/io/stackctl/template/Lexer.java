@@ -9,7 +9,10 @@ final class Lexer {
     private static final String OPEN = "{{";
     private static final String CLOSE = "}}";
 
-    private final String source;
+    /** A token uses about a hundred times the memory of a character. */
+private static final int MAX_TOKENS = 500_000;
+
+private final String source;
     private final List<Token> tokens = new ArrayList<>();
     private int position;
     private int line = 1;
@@ -202,7 +205,10 @@ final class Lexer {
     }
 
     private void add(Kind kind, String text, boolean afterWhitespace) {
-        tokens.add(new Token(kind, text, afterWhitespace, line));
+        if (tokens.size() == MAX_TOKENS) {
+throw TemplateException.parsing(line, "the template is too long: it has more than " + MAX_TOKENS + " tokens");
+}
+tokens.add(new Token(kind, text, afterWhitespace, line));
     }
 
     private static boolean isWhitespace(char c) {

@@ -9,9 +9,6 @@ import java.util.regex.Pattern;
 final class Printf {
     static final int MAX_WIDTH = 10_000;
 
-    /** Limits the output, because a short format with wide verbs can produce a very long text. */
-    private static final int MAX_LENGTH = 16 << 20;
-
     private static final Pattern VERB = Pattern.compile("%([-+ 0#]*)(\\d{1,5})?(?:\\.(\\d{0,5}))?([a-zA-Z%])");
 
     private Printf() {}
@@ -33,9 +30,7 @@ final class Printf {
                 out.append(padded(verb(verb, matcher.group(3), arguments.get(used)), matcher));
                 used++;
             }
-            if (out.length() > MAX_LENGTH) {
-                throw Functions.callError("printf", "the output is too long");
-            }
+            Functions.checkLength("printf", out.length());
         }
         out.append(format.substring(from));
         if (used < arguments.size()) {

@@ -10,11 +10,11 @@ final class Utf8 {
     private Utf8() {}
 
     static int length(String text) {
-        return bytes(text).length;
+        return bytes(text).map(_ -> 1).sum();
     }
 
     /** Returns the bytes as unsigned values. */
-    static int[] bytes(String text) {
+    static IntStream bytes(String text) {
         return text.codePoints()
                 .flatMap(codePoint -> {
                     if (codePoint < 0x80) {
@@ -32,8 +32,7 @@ final class Utf8 {
                             continuationByte(codePoint >> 12),
                             continuationByte(codePoint >> 6),
                             continuationByte(codePoint));
-                })
-                .toArray();
+                });
     }
 
     private static int continuationByte(int bits) {
