@@ -15,9 +15,13 @@ final class GitIndex {
     private static final int SIGNATURE = 0x44495243;
     private static final int STAT_BYTES = 40;
     private static final int EXTENDED = 0x4000;
-    private static final int PREFIX_COMPRESSED_VERSION = 4;
+    private static final int OLDEST_VERSION = 2;
+private static final int PREFIX_COMPRESSED_VERSION = 4;
     private static final int MAX_ENTRIES = 1_000_000;
     private static final int MAX_NAME_LENGTH = 4096;
+
+/** With shared prefixes, the names can be 64 times the size of the file. */
+private static final int MAX_TOTAL_NAME_BYTES = 128 << 20;
 
     private GitIndex() {}
 
@@ -28,13 +32,18 @@ final class GitIndex {
      */
     static NavigableSet<String> read(Path index, int hashBytes) {
         var paths = new TreeSet<String>();
-        try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(index)))) {
+        // Opening a named pipe would block.
+if (!Files.isRegularFile(index)) { return paths; }
+try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(index)))) {
             if (in.readInt() != SIGNATURE) {
                 return paths;
             }
-            boolean compressed = in.readInt() == PREFIX_COMPRESSED_VERSION;
+            int version = in.readInt();
+if (version < OLDEST_VERSION || version > PREFIX_COMPRESSED_VERSION) { return paths; }
+boolean compressed = version == PREFIX_COMPRESSED_VERSION;
             int count = Math.min(in.readInt(), MAX_ENTRIES);
             var previous = new byte[0];
+int nameBytes = 0;
             for (int i = 0; i < count; i++) {
                 in.skipNBytes(STAT_BYTES + hashBytes);
                 int extension = (in.readUnsignedShort() & EXTENDED) == 0 ? 0 : Short.BYTES;
@@ -44,7 +53,9 @@ final class GitIndex {
                     int length = STAT_BYTES + hashBytes + Short.BYTES + extension + previous.length + 1;
                     in.skipNBytes(Math.floorMod(-length, Long.BYTES));
                 }
-                paths.add(new String(previous, StandardCharsets.UTF_8));
+                nameBytes += previous.length;
+if (nameBytes > MAX_TOTAL_NAME_BYTES) { throw new IOException("names too long"); }
+paths.add(new String(previous, StandardCharsets.UTF_8));
             }
         } catch (IOException _) {
             paths.clear();
@@ -72,6 +83,7 @@ final class GitIndex {
         int next = in.readUnsignedByte();
         int number = next & 0x7f;
         while (next >= 0x80) {
+if (number > MAX_NAME_LENGTH) { throw new IOException("invalid prefix length"); }
             next = in.readUnsignedByte();
             number = ((number + 1) << 7) | (next & 0x7f);
         }

@@ -1,5 +1,7 @@
 package io.stackctl.cli.image;
 
+import java.nio.file.InvalidPathException;
+import java.io.EOFException;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.ImageConfig;
 import java.io.BufferedInputStream;
@@ -35,7 +37,7 @@ final class SavedImage implements Closeable {
     private final ImageConfig config;
 
     SavedImage(SeekableByteChannel file) throws IOException {
-        archive = new TarFile(file);
+        archive = readHeaders(file);
         archive.getEntries().forEach(entry -> files.put(entry.getName(), entry));
         try {
             JsonNode manifest = JsonMapper.shared()
@@ -51,8 +53,17 @@ final class SavedImage implements Closeable {
             }
         } catch (DecodeException | JacksonException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
-        }
-    }
+} catch (InvalidPathException invalid) { throw damaged(invalid); }
+}
+
+/** The library throws unchecked exceptions for some headers, and recurses for each extended header in a row. */
+private static TarFile readHeaders(SeekableByteChannel file) throws IOException {
+try { return new TarFile(file); } catch (IOException | RuntimeException | StackOverflowError invalid) { throw damaged(invalid); }
+}
+
+private static IOException damaged(Throwable cause) {
+return new IOException("the output of docker save is damaged; pull or build the image again", cause);
+}
 
     ImageConfig config() {
         return config;
@@ -82,9 +93,20 @@ final class SavedImage implements Closeable {
                     "a layer is compressed with zstd, which is not supported; build with gzip, or use a registry");
         }
         return Arrays.equals(Arrays.copyOf(magic, GZIP_MAGIC.length), GZIP_MAGIC)
-                ? new GZIPInputStream(input, BUFFER_SIZE)
-                : input;
-    }
+                ? decompress(input) : input;
+}
+
+/** A truncated gzip header or trailer causes an exception without a message. */
+private static InputStream decompress(InputStream input) throws IOException {
+try {
+return new GZIPInputStream(input, BUFFER_SIZE) {
+@Override
+public int read(byte[] bytes, int offset, int length) throws IOException {
+try { return super.read(bytes, offset, length); } catch (EOFException truncated) { throw damaged(truncated); }
+}
+};
+} catch (EOFException truncated) { throw damaged(truncated); }
+}
 
     private TarArchiveEntry blob(String digest) throws IOException {
         var entry = blobs.get(digest);
@@ -105,7 +127,8 @@ final class SavedImage implements Closeable {
                     .normalize()
                     .toString());
         }
-        if (entry == null || !entry.isFile() || entry.isSymbolicLink()) {
+        // No engine writes sparse entries, whose content can be far larger than their size in the archive.
+if (entry == null || !entry.isFile() || entry.isSymbolicLink() || entry.isSparse()) {
             throw new IOException("the output of docker save is incomplete; pull or build the image again");
         }
         return entry;
