@@ -1,5 +1,6 @@
 package io.stackctl.wire.engine;
 
+import java.util.Map;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.EndpointMode;
@@ -210,11 +211,11 @@ public final class SpecReader {
 
     private List<NetworkAttachment> attachments(List<RequestObject> networks) throws SpecException {
         var attachments = new TreeMap<String, NetworkAttachment>();
-        for (var network : networks) {
+        var attached = new TreeMap<String, NetworkAttachment>();
+previous.networks().forEach(network -> attached.putIfAbsent(network.network(), network));
+for (var network : networks) {
             var name = idResolver.network(network.text("Target"));
-            var address = previous.networks().stream()
-                    .filter(attached -> attached.network().equals(name))
-                    .findFirst()
+            var address = Optional.ofNullable(attached.get(name))
                     .flatMap(NetworkAttachment::address);
             attachments.put(
                     name, new NetworkAttachment(name, network.texts("Aliases"), network.pairs("DriverOpts"), address));
@@ -223,20 +224,22 @@ public final class SpecReader {
     }
 
     private List<PortSpec> ports(List<RequestObject> ports, EndpointMode endpoint) throws SpecException {
-        var specs = new ArrayList<PortSpec>();
+        var known = new TreeMap<PortSpec, PortSpec>(PORT_ORDER.thenComparing(PortSpec::mode));
+previous.ports().forEach(port -> known.putIfAbsent(port, port));
+var specs = new ArrayList<PortSpec>();
         for (var port : ports) {
             var mode = EnumValues.parse(
                     PortSpec.PublishMode.class, port.keyword("PublishMode"), Defaults.PUBLISH_MODE, "PublishMode");
             if (mode == PortSpec.PublishMode.INGRESS && endpoint == EndpointMode.DNSRR) {
                 throw new SpecException("EndpointSpec: port published with ingress mode can't be used with dnsrr mode");
             }
-            specs.add(port(port, mode));
+            specs.add(port(port, mode, known));
         }
         specs.sort(PORT_ORDER);
         return specs;
     }
 
-    private PortSpec port(RequestObject port, PortSpec.PublishMode mode) throws SpecException {
+    private static PortSpec port(RequestObject port, PortSpec.PublishMode mode, Map<PortSpec, PortSpec> known) throws SpecException {
         // As in Docker, the port's name has no effect; inspect only returns it.
         var _ = port.text("Name");
         int target = port.count("TargetPort");
@@ -248,13 +251,8 @@ public final class SpecReader {
         var protocol =
                 EnumValues.parse(PortSpec.Protocol.class, port.keyword("Protocol"), Defaults.PROTOCOL, "port protocol");
         var publishedPort = published == 0 ? Optional.<Integer>empty() : Optional.of(published);
-        var existing = previous.ports().stream()
-                .filter(candidate -> candidate.target() == target
-                        && candidate.published().equals(publishedPort)
-                        && candidate.protocol() == protocol
-                        && candidate.mode() == mode)
-                .findFirst();
-        var host = port.optionalText("HostIP").or(() -> existing.flatMap(PortSpec::hostAddress));
+        var existing = Optional.ofNullable(known.get(new PortSpec(target, publishedPort, protocol, mode, Optional.empty(), Optional.empty(), false)));
+var host = port.optionalText("HostIP").or(() -> existing.flatMap(PortSpec::hostAddress));
         return new PortSpec(
                 target,
                 publishedPort,
