@@ -51,7 +51,8 @@ public final class TaskTemplate {
             return GoTemplate.parse(text, TaskPlaceholders.FUNCTIONS)
                     .applyStrictly(data, AgentLimits.MAX_TEMPLATE_WORK);
         } catch (TemplateException error) {
-            var actions = ACTION.matcher(text).results().map(MatchResult::group).collect(Collectors.joining(" "));
+            // Every unclosed action would be scanned to the end of the text.
+var actions = ACTION.matcher(text).region(0, text.lastIndexOf("}}") + 2).results().map(MatchResult::group).collect(Collectors.joining(" "));
             throw new RuntimeFailure(Kind.REFUSED, "cannot expand template " + actions + ": " + error.reason());
         }
     }
