@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 public final class CronExpression {
     private static final int FIELDS = 5;
 
-/** Several times the length of a list of all values. Managers parse a schedule whenever they evaluate it. */
-private static final int MAX_LENGTH = 4096;
+    /** Several times the length of a list of all values. Managers parse a schedule whenever they evaluate it. */
+    private static final int MAX_LENGTH = 4096;
 
     /**
      * The longest gap between runs is eight years: from one 29 February to the next, across a year such as 2100 that is
@@ -55,9 +55,9 @@ private static final int MAX_LENGTH = 4096;
      */
     public static CronExpression parse(String text) {
         if (text.length() > MAX_LENGTH) {
-throw new IllegalArgumentException("it is longer than " + MAX_LENGTH + " characters: use ranges and steps");
-}
-var fields = List.of(expandMacro(text.strip()).split("\\s+", -1));
+            throw new IllegalArgumentException("it is longer than " + MAX_LENGTH + " characters: use ranges and steps");
+        }
+        var fields = List.of(expandMacro(text.strip()).split("\\s+", -1));
         if (fields.size() != FIELDS) {
             throw new IllegalArgumentException(
                     "expected 5 fields (minute, hour, day of month, month, day of week), found " + fields.size()

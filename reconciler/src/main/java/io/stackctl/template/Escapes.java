@@ -1,16 +1,16 @@
 package io.stackctl.template;
 
-import java.util.stream.IntStream;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** Go's escaping functions: {@code html js urlquery}. */
 final class Escapes {
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
-private Escapes() {}
+    private Escapes() {}
 
     static void addTo(Map<String, TemplateFunction> functions) {
         functions.put("html", arguments -> escapeEach("html", text(arguments).codePoints(), Escapes::html));
@@ -25,9 +25,9 @@ private Escapes() {}
     private static Value escapeEach(String function, IntStream units, IntFunction<String> escape) {
         var out = new StringBuilder();
         units.forEach(unit -> {
-out.append(escape.apply(unit));
-Functions.checkLength(function, out.length());
-});
+            out.append(escape.apply(unit));
+            Functions.checkLength(function, out.length());
+        });
         return Value.of(out.toString());
     }
 
@@ -54,7 +54,7 @@ Functions.checkLength(function, out.length());
     }
 
     private static String query(int octet) {
-boolean plain = (octet < 0x80 && Character.isLetterOrDigit(octet)) || "-_.~".indexOf(octet) >= 0;
-return plain ? Character.toString(octet) : octet == ' ' ? "+" : "%" + HEX.toHexDigits((byte) octet);
-}
+        boolean plain = (octet < 0x80 && Character.isLetterOrDigit(octet)) || "-_.~".indexOf(octet) >= 0;
+        return plain ? Character.toString(octet) : octet == ' ' ? "+" : "%" + HEX.toHexDigits((byte) octet);
+    }
 }

@@ -23,8 +23,8 @@ final class Evaluator {
 
     private record Variable(String name, Value value) {}
 
-/** The functions that never convert a whole collection to text. */
-private static final Set<String> NON_PRINTING = Set.of("and", "or", "not", "len", "index", "slice", "eq", "ne");
+    /** The functions that never convert a whole collection to text. */
+    private static final Set<String> NON_PRINTING = Set.of("and", "or", "not", "len", "index", "slice", "eq", "ne");
 
     private final Map<String, TemplateFunction> functions;
     private final StringBuilder out = new StringBuilder();
@@ -119,7 +119,7 @@ private static final Set<String> NON_PRINTING = Set.of("and", "or", "not", "len"
     private void range(Node.Range range, Value dot) {
         List<Variable> elements = elements(value(range.over(), dot));
         elements.forEach(element -> budget.step(1 + element.name().length()));
-if (elements.isEmpty()) {
+        if (elements.isEmpty()) {
             walk(range.otherwise(), dot);
             return;
         }
@@ -210,7 +210,7 @@ if (elements.isEmpty()) {
 
     private Value call(String name, List<Operand> operands, Value dot, Optional<Value> piped) {
         budget.step(1);
-if (operands.isEmpty() && piped.isEmpty()) {
+        if (operands.isEmpty() && piped.isEmpty()) {
             if (name.equals("print") || name.equals("println")) {
                 return function(name).call(List.of());
             }
@@ -227,9 +227,9 @@ if (operands.isEmpty() && piped.isEmpty()) {
         }
         piped.ifPresent(arguments::add);
         arguments.forEach(budget::spend);
-if (strict && !NON_PRINTING.contains(name)) {
-arguments.forEach(argument -> budget.step(argument.text().length()));
-}
+        if (strict && !NON_PRINTING.contains(name)) {
+            arguments.forEach(argument -> budget.step(argument.text().length()));
+        }
         return budget.spend(function(name)
                 .call(
                         name.equals("json")
@@ -244,7 +244,7 @@ arguments.forEach(argument -> budget.step(argument.text().length()));
 
     private Value evaluate(Operand operand, Value dot) {
         budget.step(1);
-return switch (operand) {
+        return switch (operand) {
             case Operand.Literal(var value) -> value;
             case Operand.Function(var name) -> call(name, List.of(), dot, Optional.empty());
             case Operand.Dot(var names) -> resolvePath(dot, names);
@@ -258,7 +258,7 @@ return switch (operand) {
         Value current = from;
         for (String name : names) {
             budget.step(name.length());
-current = field(current, name);
+            current = field(current, name);
         }
         return current;
     }
@@ -306,7 +306,7 @@ current = field(current, name);
     private int indexOfVariable(String name) {
         for (int i = variables.size() - 1; i >= 0; i--) {
             budget.step(1 + name.length());
-if (variables.get(i).name().equals(name)) {
+            if (variables.get(i).name().equals(name)) {
                 return i;
             }
         }

@@ -6,29 +6,29 @@ final class ExecutionBudget {
     private static final int ITEM_COST = 32;
 
     /** A small limit on the output still allows this many steps, because their number depends on the data. */
-private static final long MIN_STEPS = 1 << 20;
+    private static final long MIN_STEPS = 1 << 20;
 
-private long remaining;
-private long remainingSteps;
+    private long remaining;
+    private long remainingSteps;
 
     ExecutionBudget(long limit) {
         remaining = limit;
-remainingSteps = Math.max(limit, MIN_STEPS);
+        remainingSteps = Math.max(limit, MIN_STEPS);
     }
 
     void spend(long units) {
         remaining -= units;
         check();
-}
+    }
 
-/** Charges for work that may produce nothing, such as a condition or a lookup. */
-void step(long steps) {
-remainingSteps -= steps;
-check();
-}
+    /** Charges for work that may produce nothing, such as a condition or a lookup. */
+    void step(long steps) {
+        remainingSteps -= steps;
+        check();
+    }
 
-private void check() {
-if (remaining < 0 || remainingSteps < 0) {
+    private void check() {
+        if (remaining < 0 || remainingSteps < 0) {
             throw TemplateException.executing("the template exceeds the limit on output size or execution steps");
         }
     }

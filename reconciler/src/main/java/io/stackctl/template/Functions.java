@@ -18,7 +18,7 @@ final class Functions {
 
     private static final int MAX_LENGTH = 16 << 20;
 
-private Functions() {}
+    private Functions() {}
 
     /** The functions available to every template. */
     private static Map<String, TemplateFunction> builtins() {
@@ -166,9 +166,9 @@ private Functions() {}
     private static Value join(List<Value> arguments) {
         if (twoArguments("join", arguments).getFirst() instanceof Value.Items(var items)) {
             var separator = text("join", arguments.get(1));
-checkLength("join", (long) separator.length() * (items.size() - 1));
-return Value.of(String.join(separator,
-                    items.stream().map(Value::text).toList()));
+            checkLength("join", (long) separator.length() * (items.size() - 1));
+            return Value.of(
+                    String.join(separator, items.stream().map(Value::text).toList()));
         }
         throw callError("join", "expected a list");
     }
@@ -224,11 +224,13 @@ return Value.of(String.join(separator,
     }
 
     /** For functions whose result can be much longer than their arguments. The budget is charged only afterward. */
-static void checkLength(String function, long length) {
-if (length > MAX_LENGTH) { throw callError(function, "the output is too long"); }
-}
+    static void checkLength(String function, long length) {
+        if (length > MAX_LENGTH) {
+            throw callError(function, "the output is too long");
+        }
+    }
 
-static TemplateException callError(String function, String message) {
+    static TemplateException callError(String function, String message) {
         return TemplateException.executing("error calling " + function + ": " + message);
     }
 }

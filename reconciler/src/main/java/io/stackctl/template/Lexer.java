@@ -10,9 +10,9 @@ final class Lexer {
     private static final String CLOSE = "}}";
 
     /** A token uses about a hundred times the memory of a character. */
-private static final int MAX_TOKENS = 500_000;
+    private static final int MAX_TOKENS = 500_000;
 
-private final String source;
+    private final String source;
     private final List<Token> tokens = new ArrayList<>();
     private int position;
     private int line = 1;
@@ -206,9 +206,10 @@ private final String source;
 
     private void add(Kind kind, String text, boolean afterWhitespace) {
         if (tokens.size() == MAX_TOKENS) {
-throw TemplateException.parsing(line, "the template is too long: it has more than " + MAX_TOKENS + " tokens");
-}
-tokens.add(new Token(kind, text, afterWhitespace, line));
+            throw TemplateException.parsing(
+                    line, "the template is too long: it has more than " + MAX_TOKENS + " tokens");
+        }
+        tokens.add(new Token(kind, text, afterWhitespace, line));
     }
 
     private static boolean isWhitespace(char c) {

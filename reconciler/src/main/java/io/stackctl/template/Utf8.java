@@ -15,24 +15,23 @@ final class Utf8 {
 
     /** Returns the bytes as unsigned values. */
     static IntStream bytes(String text) {
-        return text.codePoints()
-                .flatMap(codePoint -> {
-                    if (codePoint < 0x80) {
-                        return IntStream.of(codePoint);
-                    }
-                    if (codePoint < 0x800) {
-                        return IntStream.of(0xC0 | codePoint >> 6, continuationByte(codePoint));
-                    }
-                    if (codePoint < 0x1_0000) {
-                        return IntStream.of(
-                                0xE0 | codePoint >> 12, continuationByte(codePoint >> 6), continuationByte(codePoint));
-                    }
-                    return IntStream.of(
-                            0xF0 | codePoint >> 18,
-                            continuationByte(codePoint >> 12),
-                            continuationByte(codePoint >> 6),
-                            continuationByte(codePoint));
-                });
+        return text.codePoints().flatMap(codePoint -> {
+            if (codePoint < 0x80) {
+                return IntStream.of(codePoint);
+            }
+            if (codePoint < 0x800) {
+                return IntStream.of(0xC0 | codePoint >> 6, continuationByte(codePoint));
+            }
+            if (codePoint < 0x1_0000) {
+                return IntStream.of(
+                        0xE0 | codePoint >> 12, continuationByte(codePoint >> 6), continuationByte(codePoint));
+            }
+            return IntStream.of(
+                    0xF0 | codePoint >> 18,
+                    continuationByte(codePoint >> 12),
+                    continuationByte(codePoint >> 6),
+                    continuationByte(codePoint));
+        });
     }
 
     private static int continuationByte(int bits) {

@@ -2,6 +2,7 @@ package io.stackctl.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.stackctl.plan.rules.TemplateRules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,58 +18,66 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Replays the fuzzer's seeds and findings, and inputs that are too large for it to find. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TemplateFuzzTest {
-@ParameterizedTest
-@MethodSource("inputs")
-void anInputIsReadOrRejected(Path input) throws IOException {
-TemplateFuzz.fuzzerTestOneInput(Files.readAllBytes(input));
-}
+    @ParameterizedTest
+    @MethodSource("inputs")
+    void anInputIsReadOrRejected(Path input) throws IOException {
+        TemplateFuzz.fuzzerTestOneInput(Files.readAllBytes(input));
+    }
 
-static List<Path> inputs() throws IOException {
-try (var files = Files.list(Path.of("src/test/resources/fuzz/template"))) {
-return files.sorted().toList();
-}
-}
+    static List<Path> inputs() throws IOException {
+        try (var files = Files.list(Path.of("src/test/resources/fuzz/template"))) {
+            return files.sorted().toList();
+        }
+    }
 
-@Test
-void workWithoutOutputIsLimited() {
-var loops = "{{range $.Labels}}%s{{end}}";
-assertThat(List.of(
-loops.formatted("{{if 0}}{{end}}".repeat(2000)),
-loops.formatted("{{range $.Labels}}{{break}}{{end}}"),
-"{{$a := 1}}".repeat(2000) + loops.formatted("{{$b := $}}"),
-"{{printf `" + "%.0s".repeat(200) + "`" + " $".repeat(200) + "}}"))
-.allSatisfy(text -> assertThatThrownBy(() -> GoTemplate.parse(text).applyStrictly(manyLabels(), 10_000)).hasMessageContaining("exceeds the limit"));
-}
+    @Test
+    void workWithoutOutputIsLimited() {
+        var loops = "{{range $.Labels}}%s{{end}}";
+        assertThat(List.of(
+                        loops.formatted("{{if 0}}{{end}}".repeat(2000)),
+                        loops.formatted("{{range $.Labels}}{{break}}{{end}}"),
+                        "{{$a := 1}}".repeat(2000) + loops.formatted("{{$b := $}}"),
+                        "{{printf `" + "%.0s".repeat(200) + "`" + " $".repeat(200) + "}}"))
+                .allSatisfy(
+                        text -> assertThatThrownBy(() -> GoTemplate.parse(text).applyStrictly(manyLabels(), 10_000))
+                                .hasMessageContaining("exceeds the limit"));
+    }
 
-/** Volume names have a small budget, and must not depend on the size of unrelated labels. */
-@Test
-void aLookupDoesNotPayForTheWholeMap() {
-assertThat(GoTemplate.parse("{{index .Labels `key7`}}".repeat(200)).applyStrictly(manyLabels(), 10_000)).isEqualTo("value".repeat(200));
-}
+    /** Volume names have a small budget, and must not depend on the size of unrelated labels. */
+    @Test
+    void aLookupDoesNotPayForTheWholeMap() {
+        assertThat(GoTemplate.parse("{{index .Labels `key7`}}".repeat(200)).applyStrictly(manyLabels(), 10_000))
+                .isEqualTo("value".repeat(200));
+    }
 
-private static Value manyLabels() {
-var labels = new TreeMap<String, String>();
-for (int i = 0; i < 2000; i++) { labels.put("key" + i, "value"); }
-return TemplateFuzz.data(labels);
-}
+    private static Value manyLabels() {
+        var labels = new TreeMap<String, String>();
+        for (int i = 0; i < 2000; i++) {
+            labels.put("key" + i, "value");
+        }
+        return TemplateFuzz.data(labels);
+    }
 
-@Test
-void theNumberOfTokensIsLimited() {
-assertThatThrownBy(() -> GoTemplate.parse("{{" + ".a".repeat(600_000) + "}}")).hasMessageContaining("too long");
-}
+    @Test
+    void theNumberOfTokensIsLimited() {
+        assertThatThrownBy(() -> GoTemplate.parse("{{" + ".a".repeat(600_000) + "}}"))
+                .hasMessageContaining("too long");
+    }
 
-@Test
-void escapingStopsBeforeItsResultIsTooLong() {
-for (var function : List.of("html", "js", "urlquery")) {
-assertThatThrownBy(() -> GoTemplate.parse("{{" + function + " .}}").applyStrictly(Value.of("&".repeat(6 << 20)), 16 << 20)).hasMessageContaining("the output is too long");
-}
-}
+    @Test
+    void escapingStopsBeforeItsResultIsTooLong() {
+        for (var function : List.of("html", "js", "urlquery")) {
+            assertThatThrownBy(() -> GoTemplate.parse("{{" + function + " .}}")
+                            .applyStrictly(Value.of("&".repeat(6 << 20)), 16 << 20))
+                    .hasMessageContaining("the output is too long");
+        }
+    }
 
-@Test
-void theDeepestExpressionFitsTheStackOfTheDaemon() throws Exception {
-var text = "{{" + "(or ".repeat(99) + ".Node" + ")".repeat(99) + "}}";
-var check = new FutureTask<>(() -> TemplateRules.checkContent(text, false));
-Thread.ofPlatform().stackSize(256 << 10).start(check);
-assertThat(check.get()).isEmpty();
-}
+    @Test
+    void theDeepestExpressionFitsTheStackOfTheDaemon() throws Exception {
+        var text = "{{" + "(or ".repeat(99) + ".Node" + ")".repeat(99) + "}}";
+        var check = new FutureTask<>(() -> TemplateRules.checkContent(text, false));
+        Thread.ofPlatform().stackSize(256 << 10).start(check);
+        assertThat(check.get()).isEmpty();
+    }
 }

@@ -11,16 +11,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Replays the fuzzer's seeds and findings. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ProjectArchiveFuzzTest {
-@ParameterizedTest
-@MethodSource("inputs")
-void anInputIsReadOrRejected(Path input) throws IOException {
-ProjectArchiveFuzz.fuzzerTestOneInput(Files.readAllBytes(input));
-}
+    @ParameterizedTest
+    @MethodSource("inputs")
+    void anInputIsReadOrRejected(Path input) throws IOException {
+        ProjectArchiveFuzz.fuzzerTestOneInput(Files.readAllBytes(input));
+    }
 
-static List<Path> inputs() throws IOException {
-try (var files = Files.list(Path.of("src/test/resources/fuzz/project-archive"))) {
-return files.sorted().toList();
-}
-}
-
+    static List<Path> inputs() throws IOException {
+        try (var files = Files.list(Path.of("src/test/resources/fuzz/project-archive"))) {
+            return files.sorted().toList();
+        }
+    }
 }

@@ -16,12 +16,12 @@ final class GitIndex {
     private static final int STAT_BYTES = 40;
     private static final int EXTENDED = 0x4000;
     private static final int OLDEST_VERSION = 2;
-private static final int PREFIX_COMPRESSED_VERSION = 4;
+    private static final int PREFIX_COMPRESSED_VERSION = 4;
     private static final int MAX_ENTRIES = 1_000_000;
     private static final int MAX_NAME_LENGTH = 4096;
 
-/** With shared prefixes, the names can be 64 times the size of the file. */
-private static final int MAX_TOTAL_NAME_BYTES = 128 << 20;
+    /** With shared prefixes, the names can be 64 times the size of the file. */
+    private static final int MAX_TOTAL_NAME_BYTES = 128 << 20;
 
     private GitIndex() {}
 
@@ -33,17 +33,21 @@ private static final int MAX_TOTAL_NAME_BYTES = 128 << 20;
     static NavigableSet<String> read(Path index, int hashBytes) {
         var paths = new TreeSet<String>();
         // Opening a named pipe would block.
-if (!Files.isRegularFile(index)) { return paths; }
-try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(index)))) {
+        if (!Files.isRegularFile(index)) {
+            return paths;
+        }
+        try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(index)))) {
             if (in.readInt() != SIGNATURE) {
                 return paths;
             }
             int version = in.readInt();
-if (version < OLDEST_VERSION || version > PREFIX_COMPRESSED_VERSION) { return paths; }
-boolean compressed = version == PREFIX_COMPRESSED_VERSION;
+            if (version < OLDEST_VERSION || version > PREFIX_COMPRESSED_VERSION) {
+                return paths;
+            }
+            boolean compressed = version == PREFIX_COMPRESSED_VERSION;
             int count = Math.min(in.readInt(), MAX_ENTRIES);
             var previous = new byte[0];
-int nameBytes = 0;
+            int nameBytes = 0;
             for (int i = 0; i < count; i++) {
                 in.skipNBytes(STAT_BYTES + hashBytes);
                 int extension = (in.readUnsignedShort() & EXTENDED) == 0 ? 0 : Short.BYTES;
@@ -54,8 +58,10 @@ int nameBytes = 0;
                     in.skipNBytes(Math.floorMod(-length, Long.BYTES));
                 }
                 nameBytes += previous.length;
-if (nameBytes > MAX_TOTAL_NAME_BYTES) { throw new IOException("names too long"); }
-paths.add(new String(previous, StandardCharsets.UTF_8));
+                if (nameBytes > MAX_TOTAL_NAME_BYTES) {
+                    throw new IOException("names too long");
+                }
+                paths.add(new String(previous, StandardCharsets.UTF_8));
             }
         } catch (IOException _) {
             paths.clear();
@@ -83,7 +89,9 @@ paths.add(new String(previous, StandardCharsets.UTF_8));
         int next = in.readUnsignedByte();
         int number = next & 0x7f;
         while (next >= 0x80) {
-if (number > MAX_NAME_LENGTH) { throw new IOException("invalid prefix length"); }
+            if (number > MAX_NAME_LENGTH) {
+                throw new IOException("invalid prefix length");
+            }
             next = in.readUnsignedByte();
             number = ((number + 1) << 7) | (next & 0x7f);
         }

@@ -1,15 +1,15 @@
 package io.stackctl.cli.image;
 
-import java.nio.file.InvalidPathException;
-import java.io.EOFException;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.ImageConfig;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.SeekableByteChannel;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -53,17 +53,23 @@ final class SavedImage implements Closeable {
             }
         } catch (DecodeException | JacksonException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
-} catch (InvalidPathException invalid) { throw damaged(invalid); }
-}
+        } catch (InvalidPathException invalid) {
+            throw damaged(invalid);
+        }
+    }
 
-/** The library throws unchecked exceptions for some headers, and recurses for each extended header in a row. */
-private static TarFile readHeaders(SeekableByteChannel file) throws IOException {
-try { return new TarFile(file); } catch (IOException | RuntimeException | StackOverflowError invalid) { throw damaged(invalid); }
-}
+    /** The library throws unchecked exceptions for some headers, and recurses for each extended header in a row. */
+    private static TarFile readHeaders(SeekableByteChannel file) throws IOException {
+        try {
+            return new TarFile(file);
+        } catch (IOException | RuntimeException | StackOverflowError invalid) {
+            throw damaged(invalid);
+        }
+    }
 
-private static IOException damaged(Throwable cause) {
-return new IOException("the output of docker save is damaged; pull or build the image again", cause);
-}
+    private static IOException damaged(Throwable cause) {
+        return new IOException("the output of docker save is damaged; pull or build the image again", cause);
+    }
 
     ImageConfig config() {
         return config;
@@ -92,21 +98,26 @@ return new IOException("the output of docker save is damaged; pull or build the 
             throw new IOException(
                     "a layer is compressed with zstd, which is not supported; build with gzip, or use a registry");
         }
-        return Arrays.equals(Arrays.copyOf(magic, GZIP_MAGIC.length), GZIP_MAGIC)
-                ? decompress(input) : input;
-}
+        return Arrays.equals(Arrays.copyOf(magic, GZIP_MAGIC.length), GZIP_MAGIC) ? decompress(input) : input;
+    }
 
-/** A truncated gzip header or trailer causes an exception without a message. */
-private static InputStream decompress(InputStream input) throws IOException {
-try {
-return new GZIPInputStream(input, BUFFER_SIZE) {
-@Override
-public int read(byte[] bytes, int offset, int length) throws IOException {
-try { return super.read(bytes, offset, length); } catch (EOFException truncated) { throw damaged(truncated); }
-}
-};
-} catch (EOFException truncated) { throw damaged(truncated); }
-}
+    /** A truncated gzip header or trailer causes an exception without a message. */
+    private static InputStream decompress(InputStream input) throws IOException {
+        try {
+            return new GZIPInputStream(input, BUFFER_SIZE) {
+                @Override
+                public int read(byte[] bytes, int offset, int length) throws IOException {
+                    try {
+                        return super.read(bytes, offset, length);
+                    } catch (EOFException truncated) {
+                        throw damaged(truncated);
+                    }
+                }
+            };
+        } catch (EOFException truncated) {
+            throw damaged(truncated);
+        }
+    }
 
     private TarArchiveEntry blob(String digest) throws IOException {
         var entry = blobs.get(digest);
@@ -128,7 +139,7 @@ try { return super.read(bytes, offset, length); } catch (EOFException truncated)
                     .toString());
         }
         // No engine writes sparse entries, whose content can be far larger than their size in the archive.
-if (entry == null || !entry.isFile() || entry.isSymbolicLink() || entry.isSparse()) {
+        if (entry == null || !entry.isFile() || entry.isSymbolicLink() || entry.isSparse()) {
             throw new IOException("the output of docker save is incomplete; pull or build the image again");
         }
         return entry;

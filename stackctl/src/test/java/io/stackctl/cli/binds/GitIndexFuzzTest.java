@@ -1,6 +1,7 @@
 package io.stackctl.cli.binds;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,34 +17,34 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Replays the fuzzer's seeds and findings, and inputs that are too large for it to find. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GitIndexFuzzTest {
-@ParameterizedTest
-@MethodSource("inputs")
-void anInputIsReadOrRejected(Path input) throws IOException {
-GitIndexFuzz.fuzzerTestOneInput(Files.readAllBytes(input));
-}
+    @ParameterizedTest
+    @MethodSource("inputs")
+    void anInputIsReadOrRejected(Path input) throws IOException {
+        GitIndexFuzz.fuzzerTestOneInput(Files.readAllBytes(input));
+    }
 
-static List<Path> inputs() throws IOException {
-try (var files = Files.list(Path.of("src/test/resources/fuzz/git-index"))) {
-return files.sorted().toList();
-}
-}
+    static List<Path> inputs() throws IOException {
+        try (var files = Files.list(Path.of("src/test/resources/fuzz/git-index"))) {
+            return files.sorted().toList();
+        }
+    }
 
-@Test
-void sharedPrefixesCannotExpandWithoutLimit(@TempDir Path directory) throws IOException {
-assertThat(GitIndex.read(repeatedName(directory, 4, 100), 20)).hasSize(1);
-assertThat(GitIndex.read(repeatedName(directory, 4, 40_000), 20).size()).isZero();
-}
+    @Test
+    void sharedPrefixesCannotExpandWithoutLimit(@TempDir Path directory) throws IOException {
+        assertThat(GitIndex.read(repeatedName(directory, 4, 100), 20)).hasSize(1);
+        assertThat(GitIndex.read(repeatedName(directory, 4, 40_000), 20).size()).isZero();
+    }
 
-@Test
-void anUnknownVersionIsUnreadable(@TempDir Path directory) throws IOException {
-assertThat(GitIndex.read(repeatedName(directory, 5, 1), 20)).isEmpty();
-}
+    @Test
+    void anUnknownVersionIsUnreadable(@TempDir Path directory) throws IOException {
+        assertThat(GitIndex.read(repeatedName(directory, 5, 1), 20)).isEmpty();
+    }
 
-/** After the first entry, 64 zero bytes repeat the previous name. */
-private static Path repeatedName(Path directory, int version, int entries) throws IOException {
-var index = ByteBuffer.allocate(12 + 4000 + 64 * entries);
-index.put("DIRC".getBytes(StandardCharsets.US_ASCII)).putInt(version).putInt(entries);
-index.put(12 + 63, "a".repeat(4000).getBytes(StandardCharsets.US_ASCII));
-return Files.write(directory.resolve("index"), index.array());
-}
+    /** After the first entry, 64 zero bytes repeat the previous name. */
+    private static Path repeatedName(Path directory, int version, int entries) throws IOException {
+        var index = ByteBuffer.allocate(12 + 4000 + 64 * entries);
+        index.put("DIRC".getBytes(StandardCharsets.US_ASCII)).putInt(version).putInt(entries);
+        index.put(12 + 63, "a".repeat(4000).getBytes(StandardCharsets.US_ASCII));
+        return Files.write(directory.resolve("index"), index.array());
+    }
 }

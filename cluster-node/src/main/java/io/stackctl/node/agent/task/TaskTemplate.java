@@ -52,7 +52,11 @@ public final class TaskTemplate {
                     .applyStrictly(data, AgentLimits.MAX_TEMPLATE_WORK);
         } catch (TemplateException error) {
             // Every unclosed action would be scanned to the end of the text.
-var actions = ACTION.matcher(text).region(0, text.lastIndexOf("}}") + 2).results().map(MatchResult::group).collect(Collectors.joining(" "));
+            var actions = ACTION.matcher(text)
+                    .region(0, text.lastIndexOf("}}") + 2)
+                    .results()
+                    .map(MatchResult::group)
+                    .collect(Collectors.joining(" "));
             throw new RuntimeFailure(Kind.REFUSED, "cannot expand template " + actions + ": " + error.reason());
         }
     }

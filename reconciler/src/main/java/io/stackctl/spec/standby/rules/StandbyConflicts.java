@@ -24,10 +24,11 @@ public final class StandbyConflicts {
             "x-standby needs a newer daemon on every manager; upgrade them, or remove the setting";
 
     /** Only the first braces of a line are tried, because trying all of them takes quadratic time. */
-private static final String AFTER_BRACES = "(?m)^(?>.*?\\{\\{).*";
+    private static final String AFTER_BRACES = "(?m)^(?>.*?\\{\\{).*";
 
-private static final Pattern SLOT = Pattern.compile(AFTER_BRACES + "\\.Task\\.Slot");
-    private static final Pattern UNSTABLE = Pattern.compile(AFTER_BRACES + "(\\.Node\\.|\\.Task\\.(ID|Name)|\\.Service\\.ID)");
+    private static final Pattern SLOT = Pattern.compile(AFTER_BRACES + "\\.Task\\.Slot");
+    private static final Pattern UNSTABLE =
+            Pattern.compile(AFTER_BRACES + "(\\.Node\\.|\\.Task\\.(ID|Name)|\\.Service\\.ID)");
 
     /** {@code key} is the path of the service's compose attribute, such as {@code deploy.replicas}. */
     public record Conflict(String service, String key, String problem, String remedy) {

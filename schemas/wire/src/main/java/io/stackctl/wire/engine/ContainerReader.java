@@ -21,9 +21,9 @@ import java.util.function.Function;
 /** Reads the container spec of a service. */
 final class ContainerReader {
     /** The address of a hosts entry is stored once for each of its names. This fits an IPv6 address with a zone. */
-private static final int MAX_ADDRESS_LENGTH = 64;
+    private static final int MAX_ADDRESS_LENGTH = 64;
 
-private final ContainerSpec previous;
+    private final ContainerSpec previous;
     private final SubmittedForm submitted;
     private final IdResolver idResolver;
 
@@ -110,9 +110,10 @@ private final ContainerSpec previous;
                 container.warn("Hosts", "has an entry that was ignored: use the form \"ADDRESS NAME\"");
             }
             if (fields.length > 2 && fields[0].length() > MAX_ADDRESS_LENGTH) {
-throw new SpecException("ContainerSpec: an address in Hosts is too long: use the form \"ADDRESS NAME\"");
-}
-for (int i = 1; i < fields.length; i++) {
+                throw new SpecException(
+                        "ContainerSpec: an address in Hosts is too long: use the form \"ADDRESS NAME\"");
+            }
+            for (int i = 1; i < fields.length; i++) {
                 hosts.add(new Naming.Host(fields[i], fields[0]));
             }
         }

@@ -62,8 +62,12 @@ public final class RequestObject {
     private static boolean hasValue(JsonNode value) {
         if (value.isContainer()) {
             // A stream for each of the 500 levels that the JSON parser allows would overflow the daemon's stack.
-for (var child : value) { if (hasValue(child)) { return true; } }
-return false;
+            for (var child : value) {
+                if (hasValue(child)) {
+                    return true;
+                }
+            }
+            return false;
         }
         return value.isBoolean()
                 ? value.booleanValue()
@@ -131,7 +135,10 @@ return false;
     }
 
     public double ratio(String name) throws SpecException {
-        var value = field(name, "float32", json -> json.isNumber() && Float.isFinite(json.numberValue().floatValue()));
+        var value = field(
+                name,
+                "float32",
+                json -> json.isNumber() && Float.isFinite(json.numberValue().floatValue()));
         // Clients use single precision, so 0.2 must be read as 0.2, not as its widened double value.
         double ratio = has(name) ? Double.parseDouble(Float.toString((float) value.doubleValue())) : 0;
         recordAccepted(name, new Value.Decimal(ratio));

@@ -1,6 +1,5 @@
 package io.stackctl.wire.engine;
 
-import java.util.Map;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.EndpointMode;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -212,11 +212,10 @@ public final class SpecReader {
     private List<NetworkAttachment> attachments(List<RequestObject> networks) throws SpecException {
         var attachments = new TreeMap<String, NetworkAttachment>();
         var attached = new TreeMap<String, NetworkAttachment>();
-previous.networks().forEach(network -> attached.putIfAbsent(network.network(), network));
-for (var network : networks) {
+        previous.networks().forEach(network -> attached.putIfAbsent(network.network(), network));
+        for (var network : networks) {
             var name = idResolver.network(network.text("Target"));
-            var address = Optional.ofNullable(attached.get(name))
-                    .flatMap(NetworkAttachment::address);
+            var address = Optional.ofNullable(attached.get(name)).flatMap(NetworkAttachment::address);
             attachments.put(
                     name, new NetworkAttachment(name, network.texts("Aliases"), network.pairs("DriverOpts"), address));
         }
@@ -225,8 +224,8 @@ for (var network : networks) {
 
     private List<PortSpec> ports(List<RequestObject> ports, EndpointMode endpoint) throws SpecException {
         var known = new TreeMap<PortSpec, PortSpec>(PORT_ORDER.thenComparing(PortSpec::mode));
-previous.ports().forEach(port -> known.putIfAbsent(port, port));
-var specs = new ArrayList<PortSpec>();
+        previous.ports().forEach(port -> known.putIfAbsent(port, port));
+        var specs = new ArrayList<PortSpec>();
         for (var port : ports) {
             var mode = EnumValues.parse(
                     PortSpec.PublishMode.class, port.keyword("PublishMode"), Defaults.PUBLISH_MODE, "PublishMode");
@@ -239,7 +238,8 @@ var specs = new ArrayList<PortSpec>();
         return specs;
     }
 
-    private static PortSpec port(RequestObject port, PortSpec.PublishMode mode, Map<PortSpec, PortSpec> known) throws SpecException {
+    private static PortSpec port(RequestObject port, PortSpec.PublishMode mode, Map<PortSpec, PortSpec> known)
+            throws SpecException {
         // As in Docker, the port's name has no effect; inspect only returns it.
         var _ = port.text("Name");
         int target = port.count("TargetPort");
@@ -251,8 +251,9 @@ var specs = new ArrayList<PortSpec>();
         var protocol =
                 EnumValues.parse(PortSpec.Protocol.class, port.keyword("Protocol"), Defaults.PROTOCOL, "port protocol");
         var publishedPort = published == 0 ? Optional.<Integer>empty() : Optional.of(published);
-        var existing = Optional.ofNullable(known.get(new PortSpec(target, publishedPort, protocol, mode, Optional.empty(), Optional.empty(), false)));
-var host = port.optionalText("HostIP").or(() -> existing.flatMap(PortSpec::hostAddress));
+        var existing = Optional.ofNullable(known.get(
+                new PortSpec(target, publishedPort, protocol, mode, Optional.empty(), Optional.empty(), false)));
+        var host = port.optionalText("HostIP").or(() -> existing.flatMap(PortSpec::hostAddress));
         return new PortSpec(
                 target,
                 publishedPort,
