@@ -24,7 +24,7 @@ final class Evaluator {
     private record Variable(String name, Value value) {}
 
     /** The functions that never convert a whole collection to text. */
-    private static final Set<String> NON_PRINTING = Set.of("and", "or", "not", "len", "index", "slice", "eq", "ne");
+    private static final List<String> NON_PRINTING = List.of("and", "or", "not", "len", "index", "slice", "eq", "ne");
 
     private final Map<String, TemplateFunction> functions;
     private final StringBuilder out = new StringBuilder();
