@@ -16,8 +16,11 @@ public record ImageName(String repository, Optional<String> tag, Optional<String
     private static final Pattern DOMAIN = Pattern.compile(HOST + "(?::[0-9]+)?");
     private static final Pattern PATH = Pattern.compile(COMPONENT + "(?:/" + COMPONENT + ")*");
     private static final Pattern TAG = Pattern.compile("[a-zA-Z0-9_][a-zA-Z0-9_.-]{0,127}");
+
+    /** The group is possessive, because a greedy one uses the stack for each repetition. */
     private static final Pattern DIGEST =
-            Pattern.compile("[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}");
+            Pattern.compile("[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*+:[0-9a-fA-F]{32,}");
+
     private static final Pattern IDENTIFIER = Pattern.compile("[a-f0-9]{64}");
 
     /** Returns whether the reference is a local image ID, which no registry knows. */

@@ -39,6 +39,14 @@ class SpecFuzzTest {
     }
 
     @Test
+    void aLongDigestDoesNotOverflowTheStack() {
+        var json = JsonMapper.shared().createObjectNode();
+        json.putObject("TaskTemplate").putObject("ContainerSpec").put("Image", "a@a" + "-a".repeat(100_000));
+        assertThatThrownBy(() -> SpecFuzz.read(json, NewService.of("web", "none")))
+                .isInstanceOf(SpecException.class);
+    }
+
+    @Test
     void aLongHostAddressIsNotCopiedForEveryName() {
         var json = JsonMapper.shared().createObjectNode();
         json.putObject("TaskTemplate")
