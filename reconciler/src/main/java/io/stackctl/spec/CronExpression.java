@@ -13,7 +13,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A schedule in crontab syntax, with cron's rules for daylight saving time. The CLI and the managers share this parser. */
+/**
+ * A schedule in crontab syntax, with cron's rules for daylight saving time. The CLI and the managers share this parser.
+ * The cron-utils library is not used because it skipped a job in the hour that daylight saving time removes, refused
+ * macros and {@code SUN-THU}, accepted dates that never come, and named no field in its errors.
+ */
 public final class CronExpression {
     private static final int FIELDS = 5;
 
