@@ -1,4 +1,6 @@
-/** The daemon's entry point and composition root. */
+/**
+ * The daemon's entry point and composition root. {@code KeepDns} serves DNS during a restart.
+ */
 @NullMarked
 package io.stackctl.node;
 

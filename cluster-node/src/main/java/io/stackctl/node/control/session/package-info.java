@@ -1,4 +1,7 @@
-/** The manager's side of agent connections: sessions, heartbeats, certificates and log relaying. */
+/**
+ * The manager's side of agent connections: sessions, heartbeats, certificates and log relaying. {@code DuplicateNodes}
+ * refuses a clone of a node.
+ */
 @NullMarked
 package io.stackctl.node.control.session;
 
