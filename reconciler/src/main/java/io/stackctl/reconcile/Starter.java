@@ -64,22 +64,28 @@ final class Starter implements Stage {
         leaseHolder.ifPresent(holder -> Leases.wakeAtExpiry(draft, service, holder));
         if (draft.now().isBefore(task.notBefore())) {
             draft.wakeAt(service, task.notBefore());
-        } else if (leaseHolder.isPresent() && draft.isLost(leaseHolder.get().node())) {
+            return;
+        }
+        if (leaseHolder.isPresent() && draft.isLost(leaseHolder.get().node())) {
             markWaiting(draft, service, task, Leases.waitReason(draft, leaseHolder.get()));
-        } else if (leaseHolder.isPresent()
-                || !(task.after().isPresent() ? isSlotFree(draft, place, task) : isScheduledOrOnlyTask(place, task))) {
+            return;
+        }
+        boolean startsAfterOldTask = task.after().isPresent();
+        boolean slotAllowsStart =
+                startsAfterOldTask ? isSlotFree(draft, place, task) : isScheduledOrOnlyTask(place, task);
+        if (leaseHolder.isPresent() || !slotAllowsStart) {
             explainWaitForOldTask(draft, order, service, place, task);
-        } else {
-            var obstacle = order.blockingDependency(service, place, task)
-                    .map(Dependency::waitReason)
-                    .or(() -> writers.waitReason(task))
-                    .or(() -> NamespaceJoins.waitReason(draft, task));
-            if (obstacle.isPresent()) {
-                markWaiting(draft, service, task, obstacle.get());
-            } else if (gate.mayStart(service, task)) {
-                var job = draft.spec(task).mode().job();
-                draft.put(clearWaiting(draft, task).withDesiredState(job ? Desired.COMPLETE : Desired.RUNNING));
-            }
+            return;
+        }
+        var obstacle = order.blockingDependency(service, place, task)
+                .map(Dependency::waitReason)
+                .or(() -> writers.waitReason(task))
+                .or(() -> NamespaceJoins.waitReason(draft, task));
+        if (obstacle.isPresent()) {
+            markWaiting(draft, service, task, obstacle.get());
+        } else if (gate.mayStart(service, task)) {
+            var job = draft.spec(task).mode().job();
+            draft.put(clearWaiting(draft, task).withDesiredState(job ? Desired.COMPLETE : Desired.RUNNING));
         }
     }
 

@@ -105,9 +105,43 @@ public record Pictures(
 
     /** Applies a transaction. {@code guard} can keep an exception for one service from affecting the others. */
     public Pictures next(ClusterState after, List<Change> changes, ViewGuard guard) {
+        var changed = changedObjects(after, changes);
+        var rerouted = changed.nodes().stream()
+                .filter(node -> !hasSameNetworking(after, node))
+                .toList();
+        var tasks = new TreeSet<>(changed.tasks());
+        for (var node : rerouted) {
+            byNode.get(node).ifPresent(assignments -> assignments.keys().forEach(tasks::add));
+        }
+        var services = new TreeSet<>(changed.services());
+        tasks.forEach(key -> services.add(key.service()));
+
+        var bridgeNetworks = NodeBridges.changedNetworks(state, after, changed.networks(), changed.nodes());
+        var attachedNetworks = new TreeSet<NetworkId>();
+        var attached = withAttachedContainers(withoutBridges(bridgeNetworks), after, changed.nodes(), attachedNetworks);
+        return new Pictures(after, assignments(guard, after, tasks), names, frontends, common)
+                .withZones(DnsHosts.next(common.zones(), state, after, tasks, changed.services(), attachedNetworks))
+                .withServices(
+                        guard,
+                        services,
+                        changed.services(),
+                        attachedNetworks,
+                        withBridges(endpoints(guard, attached, after, tasks), after, bridgeNetworks),
+                        rerouted.isEmpty() ? common.nodes() : TransitNodes.of(after),
+                        addresses(guard, after, services));
+    }
+
+    /** The objects that a transaction changed, directly or through their spec, files or network names. */
+    private record ChangedObjects(
+            SortedSet<ServiceId> services,
+            SortedSet<TaskKey> tasks,
+            SortedSet<NodeId> nodes,
+            SortedSet<NetworkId> networks) {}
+
+    private ChangedObjects changedObjects(ClusterState after, List<Change> changes) {
         var services = new TreeSet<ServiceId>();
         var tasks = new TreeSet<TaskKey>();
-        var changedNodes = new TreeSet<NodeId>();
+        var nodes = new TreeSet<NodeId>();
         var networks = new TreeSet<NetworkId>();
         var deleted = new TreeSet<AssignedFile.ContentKey>();
         for (var change : changes) {
@@ -128,8 +162,8 @@ public record Pictures(
                 case Change.RemoveService(var id) -> services.add(id);
                 case Change.PutNetwork(var network) -> networks.add(network.id());
                 case Change.RemoveNetwork(var id) -> networks.add(id);
-                case Change.PutNode(var node) -> changedNodes.add(node.id());
-                case Change.RemoveNode(var id) -> changedNodes.add(id);
+                case Change.PutNode(var node) -> nodes.add(node.id());
+                case Change.RemoveNode(var id) -> nodes.add(id);
                 case Change.RemoveSecret(var id) ->
                     deleted.add(new AssignedFile.ContentKey(AssignedFile.Kind.SECRET, id.value()));
                 case Change.RemoveConfig(var id) ->
@@ -162,37 +196,27 @@ public record Pictures(
         }
         tasks.addAll(tasksMounting(deleted));
         services.addAll(servicesOnRenamedNetworks(after, networks));
-        var bridgeNetworks = NodeBridges.changedNetworks(state, after, networks, changedNodes);
-        var attachedNetworks = new TreeSet<NetworkId>();
-        var attached = withAttachedContainers(withoutBridges(bridgeNetworks), after, changedNodes, attachedNetworks);
-        changedNodes.removeIf(node -> Endpoints.address(state, node).equals(Endpoints.address(after, node))
+        return new ChangedObjects(services, tasks, nodes, networks);
+    }
+
+    private boolean hasSameNetworking(ClusterState after, NodeId node) {
+        return Endpoints.address(state, node).equals(Endpoints.address(after, node))
                 && transit(state, node).equals(transit(after, node))
                 && TransitNodes.isDown(state, node) == TransitNodes.isDown(after, node)
                 && TransitNodes.key(state, node).equals(TransitNodes.key(after, node))
                 && TransitNodes.hasIpv6(state, node) == TransitNodes.hasIpv6(after, node)
-                && TaskHostname.expandsIdentically(state, after, node));
-        for (var node : changedNodes) {
-            byNode.get(node).ifPresent(assignments -> assignments.keys().forEach(tasks::add));
-        }
-        var changedServices = new TreeSet<>(services);
-        tasks.forEach(key -> services.add(key.service()));
-        var assignments = byNode;
-        for (var key : tasks) {
+                && TaskHostname.expandsIdentically(state, after, node);
+    }
+
+    private Table<NodeId, Table<TaskKey, TaskAssignment>> assignments(
+            ViewGuard guard, ClusterState after, SortedSet<TaskKey> touched) {
+        var next = byNode;
+        for (var key : touched) {
             var task = after.tasks().get(key);
-            assignments = without(assignments, key, task.flatMap(Task::node));
-            assignments =
-                    task.isPresent() ? GuardedViews.withAssignment(guard, assignments, after, task.get()) : assignments;
+            next = without(next, key, task.flatMap(Task::node));
+            next = task.isPresent() ? GuardedViews.withAssignment(guard, next, after, task.get()) : next;
         }
-        return new Pictures(after, assignments, names, frontends, common)
-                .withZones(DnsHosts.next(common.zones(), state, after, tasks, changedServices, attachedNetworks))
-                .withServices(
-                        guard,
-                        services,
-                        changedServices,
-                        attachedNetworks,
-                        withBridges(endpoints(guard, attached, after, tasks), after, bridgeNetworks),
-                        changedNodes.isEmpty() ? common.nodes() : TransitNodes.of(after),
-                        addresses(guard, after, services));
+        return next;
     }
 
     private boolean changesAgentSettings(ClusterState after, ServiceId id) {

@@ -1,15 +1,12 @@
 package io.stackctl.cli.compose;
 
 import io.stackctl.cli.binds.DeployedBinds;
-import io.stackctl.cli.binds.LargeUpload;
 import io.stackctl.cli.binds.ProjectBinds;
-import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Requests.ResolveImage;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.StackNames;
@@ -19,12 +16,9 @@ import io.stackctl.cluster.Node;
 import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.FileContent;
-import io.stackctl.plan.ObjectKind;
-import io.stackctl.plan.PlanStep;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.SecretSpec;
-import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -81,20 +75,6 @@ public final class StackInput {
     @Option(names = "--with-registry-auth", description = "Send registry authentication details to the nodes")
     private boolean registryAuth;
 
-    private final SortedMap<String, SourceLocation> locations = new TreeMap<>();
-    private final List<String> notes = new ArrayList<>();
-
-    /** The merged compose file; present only if its images are to be built. */
-    private Optional<ComposeFile> fileToBuild = Optional.empty();
-
-    /** The stack with all active services, selected or not. Present once the files have been read. */
-    private Optional<StackSpec> wholeStack = Optional.empty();
-
-    private List<String> honoredKeyNotes = List.of();
-    private List<LargeUpload> largeUploads = List.of();
-
-    private Optional<ViolationLocator> locator = Optional.empty();
-
     /**
      * Exists for {@code FastParser}, because a reflective method call costs less startup time than reflective field
      * access.
@@ -106,26 +86,6 @@ public final class StackInput {
     /** Whether the user has named neither a file nor a project. */
     public boolean selectsNothing() {
         return !isProject() && !compose.hasFiles();
-    }
-
-    /**
-     * Returns notes for the plan about a project's bind mounts.
-     */
-    public List<String> notes() {
-        return notes;
-    }
-
-    /** Returns a note for each key that Docker ignores but stackctl applies. */
-    public List<String> honoredKeyNotes() {
-        return honoredKeyNotes;
-    }
-
-    /** Returns those notes only if the steps create a service, so that they are not repeated for every update. */
-    public List<String> honoredKeyNotes(List<PlanStep> steps) {
-        boolean createsService = steps.stream()
-                .anyMatch(step ->
-                        step instanceof PlanStep.Create && step.subject().kind() == ObjectKind.SERVICE);
-        return createsService ? honoredKeyNotes : List.of();
     }
 
     /** Returns the input of {@code --project}, with a {@code --service} for each name. */
@@ -145,7 +105,8 @@ public final class StackInput {
         return isProject() ? new ComposeInput(context, compose, Reading.PROJECT).projectName() : Optional.empty();
     }
 
-    public Requests.Deploy request(
+    /** Reads and converts the compose files. Queries the cluster if necessary, but changes nothing. */
+    public PreparedDeploy prepare(
             CommandContext context,
             String stack,
             boolean allowPending,
@@ -173,26 +134,20 @@ public final class StackInput {
         if (profiles.containsKey(stack) && !selection.isPartial() && !files.isProjectNamed(stack)) {
             refuseAmbiguousName(context, stack, files.readableProjectName());
         }
-        fileToBuild = Optional.of(file).filter(_ -> reading.builds());
-        file.services().forEach((name, service) -> locations.put(name, DiagnosticAnnotations.location(service.span())));
-        locator = Optional.of(new ViolationLocator(stack, file.tree()));
-        var converted = files.convert(stack, file);
-        honoredKeyNotes = files.honoredKeyNotes();
-        var deployed = reading == Reading.PROJECT ? fetchDeployedBinds(context, stack, file) : DeployedBinds.NONE;
-        var binds = files.resolveBinds(file, converted.stack().orElseThrow(), deployed);
-        notes.addAll(binds.listing());
 
-        var spec = binds.stack().orElseThrow();
-        if (reading == Reading.PROJECT && deployed.supportsSync()) {
-            spec = withProjectBehavior(spec);
-        } else if (reading == Reading.PROJECT
-                && spec.services().stream()
-                        .anyMatch(service ->
-                                !AnonymousVolumes.declaredPaths(service).isEmpty())) {
+        var converted = files.convert(stack, file);
+        var honoredKeyNotes = files.honoredKeyNotes();
+        var deployed = isProject() ? fetchDeployedBinds(context, stack, file) : DeployedBinds.NONE;
+        var binds = files.resolveBinds(file, converted.stack().orElseThrow(), deployed);
+        var notes = new ArrayList<>(binds.listing());
+        var wholeStack = binds.stack().orElseThrow();
+        if (isProject() && deployed.supportsSync()) {
+            wholeStack = withProjectBehavior(wholeStack);
+        } else if (isProject() && declaresAnonymousVolumes(wholeStack)) {
             notes.add("WARNING: anonymous volumes are not kept until every manager is upgraded");
         }
-        wholeStack = Optional.of(spec);
-        spec = selection.apply(spec);
+
+        var spec = selection.apply(wholeStack);
         var secrets = contents(converted.secrets());
         secrets.keySet().retainAll(spec.secrets().stream().map(SecretSpec::name).toList());
         var configs = contents(converted.configs());
@@ -201,12 +156,14 @@ public final class StackInput {
         var sources = spec.configs().stream()
                 .map(config -> config.labels().getOrDefault(ArchiveConfigs.SOURCE_LABEL, ""))
                 .toList();
-        largeUploads = binds.largeUploads().stream()
+        var largeUploads = binds.largeUploads().stream()
                 .filter(upload -> !selection.isPartial() || sources.contains(upload.name()))
                 .toList();
         var skipped = skippedServices(context, spec, defined);
+        var locations = new TreeMap<String, SourceLocation>();
+        file.services().forEach((name, service) -> locations.put(name, DiagnosticAnnotations.location(service.span())));
         locations.keySet().removeIf(name -> skipped.contains(stack + "_" + name));
-        return new Requests.Deploy(
+        var request = new Requests.Deploy(
                 spec,
                 secrets,
                 configs,
@@ -220,6 +177,14 @@ public final class StackInput {
                 settings.renewingAnonymousVolumes(renewAnonymousVolumes)
                         .withStrictImages(strictImages)
                         .skipping(skipped));
+        var fileToBuild = Optional.of(file).filter(_ -> reading.builds());
+        var locator = new ViolationLocator(stack, file.tree());
+        return new PreparedDeploy(
+                request, wholeStack, fileToBuild, largeUploads, notes, honoredKeyNotes, locations, locator);
+    }
+
+    private static boolean declaresAnonymousVolumes(StackSpec stack) {
+        return stack.services().stream().map(AnonymousVolumes::declaredPaths).anyMatch(paths -> !paths.isEmpty());
     }
 
     /** The argument of {@code docker compose up} is a service, so a service's name must not silently create a stack. */
@@ -257,32 +222,10 @@ public final class StackInput {
             }
             // A request that skips services is refused for older managers, so send it only if they would prune one.
             boolean wouldPrune = prune
-                    && deployedServices(client, spec.name()).stream().anyMatch(live -> skipped.contains(live.name()));
+                    && PreparedDeploy.deployedServices(client, spec.name()).stream()
+                            .anyMatch(live -> skipped.contains(live.name()));
             return wouldPrune ? skipped : List.of();
         }
-    }
-
-    /** Fails if the request conflicts with a service that it skips. The result holds only under the stack's lock. */
-    public void checkSkippedServices(ClusterClient client, Requests.Deploy request)
-            throws CommandException, ClusterException, InterruptedException {
-        var skipped = request.settings().skippedServices();
-        if (skipped.isEmpty()) {
-            return;
-        }
-        var refusals = new SkippedServiceCheck(
-                        wholeStack.orElseThrow(),
-                        deployedServices(client, request.stack().name()))
-                .refusals(request.stack().services(), skipped);
-        if (!refusals.isEmpty()) {
-            throw CommandException.error(String.join("\n", refusals));
-        }
-    }
-
-    private static List<ServiceSpec> deployedServices(ClusterClient client, String stack)
-            throws ClusterException, InterruptedException {
-        return client.services(Optional.of(stack), List.of()).services().stream()
-                .map(ServiceState::spec)
-                .toList();
     }
 
     /**
@@ -346,51 +289,6 @@ public final class StackInput {
     /** Builds as if {@code --build} had been given. */
     public void enableBuilds() {
         build = true;
-    }
-
-    /**
-     * With {@code --build} or {@code --project}, builds and delivers the images, uploads large bind-mounted files, and
-     * returns the request with its services pinned to those images.
-     */
-    public Requests.Deploy buildAndUpload(
-            CommandContext context,
-            ClusterClient client,
-            Requests.Deploy request,
-            ProjectImages.Delivery delivery,
-            boolean quiet)
-            throws CommandException, ClusterException, InterruptedException {
-        if (fileToBuild.isEmpty()) {
-            return request;
-        }
-        var uploads = delivery == ProjectImages.Delivery.NONE ? List.<LargeUpload>of() : largeUploads;
-        var pinned = new ProjectImages(context, client, delivery, quiet)
-                .resolve(fileToBuild.get(), wholeStack.orElseThrow(), request, !uploads.isEmpty());
-        for (var upload : uploads) {
-            upload.send(context, client, request.stack().name(), quiet);
-        }
-        return pinned;
-    }
-
-    /** Returns each service's location in the files, by short name. Available once the files have been read. */
-    public SortedMap<String, SourceLocation> locations() {
-        return locations;
-    }
-
-    /** Adds the location in the compose files to each setting that the caller's role may not use. Returns any other failure unchanged. */
-    public ClusterException withLocations(CommandContext context, ClusterException refused) {
-        if (refused.violations().isEmpty()) {
-            return refused;
-        }
-        var details = new ArrayList<>(refused.details());
-        for (var violation : refused.violations()) {
-            var span = locator.flatMap(files -> files.locate(violation));
-            var text = violation.text();
-            span.ifPresent(location -> details.replaceAll(line -> line.equals(text) ? location + ": " + text : line));
-            context.ciWorkflowCommands()
-                    .ifPresent(commands -> commands.annotate(
-                            "error", span.map(DiagnosticAnnotations::location), "not permitted", text));
-        }
-        return new ClusterException(refused.reason(), String.valueOf(refused.getMessage()), details);
     }
 
     private static List<String> images(StackSpec spec) {

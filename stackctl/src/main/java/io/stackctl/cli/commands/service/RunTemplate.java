@@ -6,6 +6,7 @@ import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.compose.LocalProject;
+import io.stackctl.cli.compose.PreparedDeploy;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -91,9 +92,9 @@ final class RunTemplate {
     void deploy(boolean withDependencies, boolean registryAuth)
             throws CommandException, ClusterException, InterruptedException {
         requireDeployable(deployed.orElse(List.of()));
-        StackInput input = StackInput.ofProjectServices(List.of(shortName), withDependencies);
-        Requests.Deploy request = request(input, registryAuth);
-        List<ServiceSpec> missing = request.stack().services().stream()
+        PreparedDeploy prepared = prepare(List.of(shortName), withDependencies, registryAuth);
+        List<ServiceSpec> selected = prepared.request().stack().services();
+        List<ServiceSpec> missing = selected.stream()
                 .filter(spec -> !isDeployed(spec.name(), deployed))
                 .toList();
         List<String> names = missing.stream()
@@ -102,19 +103,18 @@ final class RunTemplate {
         if (!names.contains(shortName)) {
             throw deployedConcurrently();
         }
-        if (missing.size() < request.stack().services().size()) {
-            input = StackInput.ofProjectServices(names, false);
-            request = request(input, registryAuth);
+        if (missing.size() < selected.size()) {
+            prepared = prepare(names, false, registryAuth);
         }
         context.printNotice("Preparing " + String.join(", ", names) + " in stack " + stack);
-        request = input.buildAndUpload(context, client, request, ProjectImages.Delivery.CLUSTER, false);
+        prepared = prepared.buildAndUpload(context, client, ProjectImages.Delivery.CLUSTER, false);
         if (withDependencies && deployed.isPresent()) {
             var dependencies = new RunDependencies(context, client, stack);
             for (ServiceSpec spec : missing) {
                 dependencies.startFor(spec);
             }
         }
-        apply(input, request);
+        apply(prepared);
     }
 
     private void requireDeployable(List<ServiceState> services)
@@ -157,19 +157,21 @@ final class RunTemplate {
                 .anyMatch(state -> state.name().equals(name) && !RunTemplates.isTemplate(state.spec()));
     }
 
-    private Requests.Deploy request(StackInput input, boolean registryAuth)
+    private PreparedDeploy prepare(List<String> names, boolean withDependencies, boolean registryAuth)
             throws CommandException, ClusterException, InterruptedException {
+        StackInput input = StackInput.ofProjectServices(names, withDependencies);
         if (registryAuth) {
             input.enableRegistryAuth();
         }
         var settings =
                 new Requests.DeploySettings("", Optional.empty(), 0).withTimeout(Optional.of(Limits.WAIT_TIMEOUT));
-        Requests.Deploy request = input.request(context, stack, false, "run " + shortName, settings);
+        PreparedDeploy prepared = input.prepare(context, stack, false, "run " + shortName, settings);
+        Requests.Deploy request = prepared.request();
         var services = new ArrayList<ServiceSpec>();
         for (ServiceSpec spec : request.stack().services()) {
             services.add(spec.name().equals(serviceName()) ? template(spec) : spec);
         }
-        return request.withStack(request.stack().withServices(services));
+        return prepared.withRequest(request.withStack(request.stack().withServices(services)));
     }
 
     /** Leaves out the ports, the schedule and the pre-deploy command. The kind of mode stays, because no deploy can change it. */
@@ -211,8 +213,8 @@ final class RunTemplate {
                 .skipping(request.settings().skippedServices()));
     }
 
-    private void apply(StackInput input, Requests.Deploy request)
-            throws CommandException, ClusterException, InterruptedException {
+    private void apply(PreparedDeploy prepared) throws CommandException, ClusterException, InterruptedException {
+        Requests.Deploy request = prepared.request();
         try (var lock = client.lock(
                 List.of(stack),
                 StackInput.author(context),
@@ -225,7 +227,7 @@ final class RunTemplate {
             if (request.stack().services().stream().anyMatch(spec -> isDeployed(spec.name(), current))) {
                 throw deployedConcurrently();
             }
-            input.checkSkippedServices(client, request);
+            prepared.checkSkippedServices(client);
             var result = client.deploy(inheritSettings(request), lock);
             result.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
             var printer = ProgressPrinters.quiet(context.terminal().err(), stack);

@@ -7,6 +7,7 @@ import io.stackctl.cli.client.Responses.DeployResult;
 import io.stackctl.cli.client.StackLock;
 import io.stackctl.cli.client.connection.ClassPreloading;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.compose.PreparedDeploy;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -174,26 +175,28 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
                         plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary))
                 .withTimeout(wait.timeLimit().filter(_ -> !wait.detach));
         var preloading = ClassPreloading.load(context.host());
-        var request = request(settings);
-        input.notes().forEach(context::printNotice);
-        var locations = input.locations();
+        var prepared = prepare(settings);
+        prepared.notes().forEach(context::printNotice);
+        var locations = prepared.locations();
         var inner = wait.printer(context, stack, locations);
         var printer = report.wrap(context, inner, stack, List.copyOf(locations.keySet()));
         preloading.await();
-        try {
-            return deploy(request, printer).number();
+        try (var client = context.connect()) {
+            // Builds come before the lock, so that other deploys do not wait for them.
+            var built = buildAndUpload(client, prepared, printer);
+            return deployUnderLock(client, built, printer).number();
         } catch (ClusterException | CommandException refused) {
             printer.onFinished(Optional.ofNullable(refused.getMessage()));
             throw refused instanceof ClusterException clusterFailure
-                    ? input.withLocations(context, clusterFailure)
+                    ? prepared.withLocations(context, clusterFailure)
                     : refused;
         }
     }
 
-    private Requests.Deploy request(Requests.DeploySettings settings)
+    private PreparedDeploy prepare(Requests.DeploySettings settings)
             throws CommandException, ClusterException, InterruptedException {
         try {
-            return input.request(context, stack, allowPending || wait.detach, message, settings);
+            return input.prepare(context, stack, allowPending || wait.detach, message, settings);
         } catch (CommandException | ClusterException refused) {
             var quietPrinter = ProgressPrinters.quiet(context.terminal().err(), stack);
             report.wrap(context, quietPrinter, stack, List.of()).onFinished(Optional.ofNullable(refused.getMessage()));
@@ -201,27 +204,23 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         }
     }
 
-    private ExitCode deploy(Requests.Deploy request, ProgressPrinter printer) throws Exception {
-        try (var client = context.connect()) {
-            // Builds come before the lock, so that other deploys do not wait for them.
-            return deploy(client, buildAndUpload(client, request, printer), printer);
-        }
-    }
-
-    private Requests.Deploy buildAndUpload(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)
+    private PreparedDeploy buildAndUpload(ClusterClient client, PreparedDeploy prepared, ProgressPrinter printer)
             throws Exception {
         var delivery = push ? ProjectImages.Delivery.REGISTRY : ProjectImages.Delivery.CLUSTER;
         try (var _ = onInterrupt(printer, "interrupted: nothing was changed")) {
-            return input.buildAndUpload(context, client, request, delivery, wait.suppressesTextProgress());
+            return prepared.buildAndUpload(context, client, delivery, wait.suppressesTextProgress());
         }
     }
 
-    private ExitCode deploy(ClusterClient client, Requests.Deploy request, ProgressPrinter printer) throws Exception {
+    private ExitCode deployUnderLock(ClusterClient client, PreparedDeploy prepared, ProgressPrinter printer)
+            throws Exception {
+        var request = prepared.request();
         try (var lock = lock(client, printer)) {
-            input.checkSkippedServices(client, request);
+            prepared.checkSkippedServices(client);
             requireStandbySupport(client, request.stack());
             DeployBackups.warnOfMissingRepositories(context, client, request.stack());
-            var deployed = deploy(client, backup ? backUp(client, request, printer) : request, lock, printer);
+            var deployed = submit(client, backup ? backUp(client, request, printer) : request, lock, printer);
+            prepared.honoredKeyNotes(deployed.steps()).forEach(context::printNotice);
             printResult(deployed);
             DataLossText.print(deployed.dataLoss(), context, wait, printer);
             var awaited = new AwaitedStack(stack);
@@ -273,7 +272,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         }
     }
 
-    private DeployResult deploy(ClusterClient client, Requests.Deploy request, StackLock lock, ProgressPrinter printer)
+    private DeployResult submit(ClusterClient client, Requests.Deploy request, StackLock lock, ProgressPrinter printer)
             throws Exception {
         var notice = "interrupted: the manager may or may not have accepted the deploy; check with 'stackctl history "
                 + stack + "'";
@@ -292,7 +291,6 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
 
     /** Prints warnings, then Docker's progress lines on stdout. Unchanged objects get no line. */
     private void printResult(DeployResult deployed) {
-        input.honoredKeyNotes(deployed.steps()).forEach(context::printNotice);
         deployed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
         deployed.steps().stream()
                 .sorted(Comparator.comparing((PlanStep step) -> !(step instanceof PlanStep.Remove))

@@ -97,17 +97,18 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
     public Integer call() throws Exception {
         ClassPreloading.loadForFiles();
         var settings = new Requests.DeploySettings("", Optional.empty(), 0);
-        var request = input.request(context, stack, allowPending, "", settings);
+        var prepared = input.prepare(context, stack, allowPending, "", settings);
         try (var client = context.connect()) {
-            input.checkSkippedServices(client, request);
-            var preview =
-                    client.plan(input.buildAndUpload(context, client, request, ProjectImages.Delivery.NONE, false));
+            prepared.checkSkippedServices(client);
+            var built = prepared.buildAndUpload(context, client, ProjectImages.Delivery.NONE, false);
+            var preview = client.plan(built.request());
             var plan = preview.plan();
-            var honored = planFormat == PlanFormat.JSON ? input.honoredKeyNotes() : input.honoredKeyNotes(plan.steps());
+            var honored =
+                    planFormat == PlanFormat.JSON ? prepared.honoredKeyNotes() : prepared.honoredKeyNotes(plan.steps());
             var notes = Stream.of(
                             honored,
-                            input.notes(),
-                            SocketNotes.of(request.stack().services()))
+                            prepared.notes(),
+                            SocketNotes.of(prepared.request().stack().services()))
                     .flatMap(List::stream)
                     .toList();
             context.print(
@@ -118,7 +119,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
                     });
             return (exitCode && plan.to() != plan.from() ? ExitCode.CHANGES : ExitCode.SUCCESS).number();
         } catch (ClusterException refused) {
-            throw input.withLocations(context, refused);
+            throw prepared.withLocations(context, refused);
         }
     }
 }

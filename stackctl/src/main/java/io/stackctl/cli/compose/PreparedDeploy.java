@@ -1,0 +1,110 @@
+package io.stackctl.cli.compose;
+
+import io.stackctl.cli.binds.LargeUpload;
+import io.stackctl.cli.build.ProjectImages;
+import io.stackctl.cli.ci.SourceLocation;
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Requests;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.PlanStep;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * A deploy request, and what the later steps need from its compose files.
+ *
+ * @param wholeStack the stack with all active services, selected or not
+ * @param fileToBuild the merged compose file; present only if its images are to be built
+ * @param notes notes for the plan about a project's bind mounts
+ * @param honoredKeyNotes a note for each key that Docker ignores but stackctl applies
+ * @param locations each service's location in the files, by short name
+ */
+public record PreparedDeploy(
+        Requests.Deploy request,
+        StackSpec wholeStack,
+        Optional<ComposeFile> fileToBuild,
+        List<LargeUpload> largeUploads,
+        List<String> notes,
+        List<String> honoredKeyNotes,
+        SortedMap<String, SourceLocation> locations,
+        ViolationLocator locator) {
+    public PreparedDeploy withRequest(Requests.Deploy other) {
+        return new PreparedDeploy(
+                other, wholeStack, fileToBuild, largeUploads, notes, honoredKeyNotes, locations, locator);
+    }
+
+    /** Returns the notes only if the steps create a service, so that they are not repeated for every update. */
+    public List<String> honoredKeyNotes(List<PlanStep> steps) {
+        boolean createsService = steps.stream()
+                .anyMatch(step ->
+                        step instanceof PlanStep.Create && step.subject().kind() == ObjectKind.SERVICE);
+        return createsService ? honoredKeyNotes : List.of();
+    }
+
+    /**
+     * With {@code --build} or {@code --project}, builds and delivers the images, uploads large bind-mounted files, and
+     * returns the deploy with its services pinned to those images.
+     */
+    public PreparedDeploy buildAndUpload(
+            CommandContext context, ClusterClient client, ProjectImages.Delivery delivery, boolean quiet)
+            throws CommandException, ClusterException, InterruptedException {
+        if (fileToBuild.isEmpty()) {
+            return this;
+        }
+        var uploads = delivery == ProjectImages.Delivery.NONE ? List.<LargeUpload>of() : largeUploads;
+        var pinned = new ProjectImages(context, client, delivery, quiet)
+                .resolve(fileToBuild.get(), wholeStack, request, !uploads.isEmpty());
+        for (var upload : uploads) {
+            upload.send(context, client, request.stack().name(), quiet);
+        }
+        return withRequest(pinned);
+    }
+
+    /** Fails if the request conflicts with a service that it skips. The result holds only under the stack's lock. */
+    public void checkSkippedServices(ClusterClient client)
+            throws CommandException, ClusterException, InterruptedException {
+        var skipped = request.settings().skippedServices();
+        if (skipped.isEmpty()) {
+            return;
+        }
+        var refusals = new SkippedServiceCheck(
+                        wholeStack, deployedServices(client, request.stack().name()))
+                .refusals(request.stack().services(), skipped);
+        if (!refusals.isEmpty()) {
+            throw CommandException.error(String.join("\n", refusals));
+        }
+    }
+
+    static List<ServiceSpec> deployedServices(ClusterClient client, String stack)
+            throws ClusterException, InterruptedException {
+        return client.services(Optional.of(stack), List.of()).services().stream()
+                .map(ServiceState::spec)
+                .toList();
+    }
+
+    /** Adds the location in the compose files to each setting that the caller's role may not use. Returns any other failure unchanged. */
+    public ClusterException withLocations(CommandContext context, ClusterException refused) {
+        if (refused.violations().isEmpty()) {
+            return refused;
+        }
+        var details = new ArrayList<>(refused.details());
+        for (var violation : refused.violations()) {
+            var span = locator.locate(violation);
+            var text = violation.text();
+            span.ifPresent(location -> details.replaceAll(line -> line.equals(text) ? location + ": " + text : line));
+            context.ciWorkflowCommands()
+                    .ifPresent(commands -> commands.annotate(
+                            "error", span.map(DiagnosticAnnotations::location), "not permitted", text));
+        }
+        return new ClusterException(refused.reason(), String.valueOf(refused.getMessage()), details);
+    }
+}
