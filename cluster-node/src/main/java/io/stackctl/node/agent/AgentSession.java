@@ -37,6 +37,7 @@ import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.Reports;
 import io.stackctl.wire.proto.ResumePoint;
 import io.stackctl.wire.proto.Welcome;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -76,10 +77,10 @@ final class AgentSession {
     private Optional<Node.Description> sentDescription = Optional.empty();
     private Optional<ConditionReport> reportedConditions = Optional.empty();
     private long sequence;
-    /** The sequence number and send time of the last report batch. Used only by the sender thread. */
+    /** The sequence number and resend time of the last report batch. Used only by the sender thread. */
     private long reportSequence;
 
-    private long reportedAt;
+    private Deadline nextResend = Deadline.expired();
     private Instant helloSentAt = Instant.EPOCH;
     private volatile Duration heartbeatInterval = Limits.HEARTBEAT_INTERVAL;
 
@@ -392,13 +393,13 @@ final class AgentSession {
         if (worker.hasLeasedTasks() && isHeartbeatDue()) {
             return Optional.of(message.setHeartbeat(nextHeartbeat()).build());
         }
-        if (System.nanoTime() - reportedAt > AgentLimits.REPORT_RESEND_DELAY.toNanos()) {
+        if (nextResend.hasExpired()) {
             reporter.requeue(reportSequence);
         }
         var batch = reporter.next();
         if (batch.isPresent()) {
             reportSequence = batch.get().sequence();
-            reportedAt = System.nanoTime();
+            nextResend = Deadline.after(AgentLimits.REPORT_RESEND_DELAY);
             var reports = Reports.newBuilder().setSequence(reportSequence);
             batch.get().reports().forEach((key, status) -> reports.addReports(LocalState.report(key, status)));
             return Optional.of(message.setReports(reports).build());

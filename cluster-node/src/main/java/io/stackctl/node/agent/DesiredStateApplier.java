@@ -14,6 +14,7 @@ import io.stackctl.node.metrics.DurationHistogram;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.Transit;
 import io.stackctl.wire.retry.Backoff;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,7 @@ final class DesiredStateApplier implements AutoCloseable {
     private volatile Optional<PendingState> latest = Optional.empty();
     private Optional<NodePicture> savedState = Optional.empty();
     private Map<TaskKey, Status> savedStatuses = Map.of();
-    private long savedAt;
+    private Deadline nextSave = Deadline.expired();
     private boolean saveFailed;
 
     /**
@@ -177,10 +178,10 @@ final class DesiredStateApplier implements AutoCloseable {
         if (!stateChanged && statuses.equals(savedStatuses)) {
             return true;
         }
-        if (!stateChanged && System.nanoTime() - savedAt < AgentLimits.STATUS_SAVE_INTERVAL.toNanos()) {
+        if (!stateChanged && !nextSave.hasExpired()) {
             return false;
         }
-        savedAt = System.nanoTime();
+        nextSave = Deadline.after(AgentLimits.STATUS_SAVE_INTERVAL);
         try {
             disk.write(nodeState, statuses);
             savedState = Optional.of(nodeState);

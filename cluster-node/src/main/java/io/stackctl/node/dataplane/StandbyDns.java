@@ -5,6 +5,7 @@ import io.stackctl.node.dataplane.dns.DnsServer;
 import io.stackctl.node.dataplane.tunnel.HostProgram;
 import io.stackctl.node.dataplane.tunnel.Inet;
 import io.stackctl.view.NodePicture;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ public final class StandbyDns implements AutoCloseable {
     private final DnsServer server;
     private final HostProgram nft;
     private Set<InetAddress> diverted = Set.of();
-    private long renewedAt;
+    private Deadline nextRenewal = Deadline.expired();
 
     public StandbyDns(DnsServer server) throws IOException, InterruptedException {
         this.server = server;
@@ -67,10 +68,9 @@ public final class StandbyDns implements AutoCloseable {
 
     /** The standby of the previous restart may still be draining. One that stays longer also covers this restart. */
     private static void awaitFreePort() throws IOException, InterruptedException {
-        long start = System.nanoTime();
+        var deadline = Deadline.after(DnsLimits.UPSTREAM_TIMEOUT.multipliedBy(2));
         while (countSockets(PORT) > 0) {
-            if (System.nanoTime() - start
-                    > DnsLimits.UPSTREAM_TIMEOUT.multipliedBy(2).toNanos()) {
+            if (deadline.hasExpired()) {
                 throw new IOException("UDP port " + PORT + " is in use");
             }
             TimeUnit.MILLISECONDS.sleep(100);
@@ -83,11 +83,11 @@ public final class StandbyDns implements AutoCloseable {
         var gateways = new HashSet<InetAddress>();
         LocalPortFilter.apply(state).networks().values().forEach(network -> gateways.add(Inet.of(network.gateway())));
         var _ = server.listenOn(gateways, PORT);
-        if (diverted.equals(server.listening()) && System.nanoTime() - renewedAt < RENEWAL_INTERVAL.toNanos()) {
+        if (diverted.equals(server.listening()) && !nextRenewal.hasExpired()) {
             return;
         }
         diverted = server.listening();
-        renewedAt = System.nanoTime();
+        nextRenewal = Deadline.after(RENEWAL_INTERVAL);
         apply("flush set " + TABLE + " diverted\n"
                 + diverted.stream()
                         .map(address ->

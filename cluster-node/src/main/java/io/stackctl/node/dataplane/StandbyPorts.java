@@ -7,6 +7,7 @@ import io.stackctl.node.dataplane.rules.Forwarding;
 import io.stackctl.node.dataplane.rules.StandbyRules;
 import io.stackctl.node.dataplane.rules.StandbyRules.BoundPort;
 import io.stackctl.view.NodePicture;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ public final class StandbyPorts implements AutoCloseable {
     private final boolean proxyMode;
     private Set<BoundPort> bound = Set.of();
     private Optional<List<Frontend>> applied = Optional.empty();
-    private long renewedAt;
+    private Deadline nextRenewal = Deadline.expired();
 
     public StandbyPorts(NodeId node, Path routingMode) throws IOException {
         this.rules = new StandbyRules(node, StandbyDns.EXPIRY);
@@ -41,12 +42,11 @@ public final class StandbyPorts implements AutoCloseable {
     public void serve(NodePicture state) {
         var served = new ServedPorts(LocalPortFilter.apply(state));
         var frontends = served.frontends();
-        if (applied.equals(Optional.of(frontends))
-                && System.nanoTime() - renewedAt < StandbyDns.RENEWAL_INTERVAL.toNanos()) {
+        if (applied.equals(Optional.of(frontends)) && !nextRenewal.hasExpired()) {
             return;
         }
         applied = Optional.of(frontends);
-        renewedAt = System.nanoTime();
+        nextRenewal = Deadline.after(StandbyDns.RENEWAL_INTERVAL);
         try {
             bound = rules.boundPorts();
             if (proxyMode) {

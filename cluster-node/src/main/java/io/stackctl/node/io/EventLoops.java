@@ -19,6 +19,7 @@ import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.stackctl.wire.retry.Deadline;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.nio.channels.spi.SelectorProvider;
@@ -111,9 +112,9 @@ public final class EventLoops implements AutoCloseable {
 
     /** Whether every event loop runs a new task within the time limit. */
     public boolean isResponsive(Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         for (var loop : group) {
-            if (!loop.submit(() -> {}).await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            if (!loop.submit(() -> {}).await(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
                 return false;
             }
         }

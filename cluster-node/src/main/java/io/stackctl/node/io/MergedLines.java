@@ -2,6 +2,7 @@ package io.stackctl.node.io;
 
 import io.stackctl.node.limits.LogLimits;
 import io.stackctl.wire.proto.LogLine;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -94,15 +95,14 @@ public final class MergedLines implements AutoCloseable {
 
     /** Returns the next line, or empty if none is due within the limit or all sources are exhausted. */
     public synchronized Optional<LogLine> next(Duration limit) throws InterruptedException {
-        long deadline = System.nanoTime() + limit.toNanos();
+        var deadline = Deadline.after(limit);
         while (true) {
-            long now = System.nanoTime();
-            var due = untilDue(now);
+            var due = untilDue(System.nanoTime());
             if (due.isPresent() && due.get() <= 0) {
                 return Optional.of(takeEarliest());
             }
-            long remaining = Math.min(deadline - now, due.orElse(Long.MAX_VALUE));
-            if (deadline - now <= 0 || sources.isEmpty()) {
+            long remaining = Math.min(deadline.remainingNanos(), due.orElse(Long.MAX_VALUE));
+            if (deadline.hasExpired() || sources.isEmpty()) {
                 return Optional.empty();
             }
             TimeUnit.NANOSECONDS.timedWait(this, Math.max(1, remaining));

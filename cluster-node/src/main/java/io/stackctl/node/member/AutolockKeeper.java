@@ -12,6 +12,7 @@ import io.stackctl.node.trust.CertificateFiles;
 import io.stackctl.node.trust.KeySeal;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.node.wiring.ControlPlane;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -102,7 +103,7 @@ final class AutolockKeeper implements AutoCloseable {
     private void run() {
         try {
             var last = Revision.ZERO;
-            long lastAttemptAt = System.nanoTime() - MemberLimits.KEY_CLEANUP_INTERVAL.toNanos();
+            Deadline nextAttempt = Deadline.expired();
             while (true) {
                 var state = manager.awaitStateAfter(
                         last,
@@ -114,9 +115,8 @@ final class AutolockKeeper implements AutoCloseable {
                 if (!isApplied(state) && store.awaitFresh()) {
                     apply(manager.state());
                 }
-                if (keys.hasOlderKeys()
-                        && System.nanoTime() - lastAttemptAt >= MemberLimits.KEY_CLEANUP_INTERVAL.toNanos()) {
-                    lastAttemptAt = System.nanoTime();
+                if (keys.hasOlderKeys() && nextAttempt.hasExpired()) {
+                    nextAttempt = Deadline.after(MemberLimits.KEY_CLEANUP_INTERVAL);
                     retireOlderKeys();
                 }
             }

@@ -28,8 +28,8 @@ import io.stackctl.node.wiring.ControlPlane;
 import io.stackctl.wire.proto.InitClusterReply;
 import io.stackctl.wire.proto.RecoverClusterReply;
 import io.stackctl.wire.proto.RestoreClusterReply;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -126,10 +126,10 @@ final class ManagerRole implements AutoCloseable {
 
     /** Waits until this node is ready, so that an immediate deploy can check whether its tasks fit. */
     private void awaitOwnNode() throws InterruptedException {
-        long deadline = System.nanoTime() + MemberLimits.FIRST_NODE_TIMEOUT.toNanos();
+        var deadline = Deadline.after(MemberLimits.FIRST_NODE_TIMEOUT);
         var state = control.state();
-        while (!isReady(state) && System.nanoTime() < deadline) {
-            state = control.awaitStateAfter(state.revision(), Duration.ofNanos(deadline - System.nanoTime()));
+        while (!isReady(state) && !deadline.hasExpired()) {
+            state = control.awaitStateAfter(state.revision(), deadline.remaining());
         }
     }
 

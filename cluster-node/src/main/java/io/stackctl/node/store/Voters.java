@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.stackctl.node.limits.PollIntervals;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -100,11 +101,11 @@ final class Voters implements Quorum {
     }
 
     private static ChangeResult change(Consumer<Closure> change, Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         while (true) {
             var outcome = new CompletableFuture<Status>();
             change.accept(outcome::complete);
-            var status = await(outcome, Math.max(0, deadline - System.nanoTime()));
+            var status = await(outcome, deadline.remainingNanos());
             if (status.isEmpty()) {
                 return new ChangeResult.Failed("no response within " + timeout.toSeconds() + " s");
             }
@@ -116,7 +117,7 @@ final class Voters implements Quorum {
                 return new ChangeResult.NotLeader();
             }
             boolean retryable = error == RaftError.EBUSY || error == RaftError.ECATCHUP;
-            if (!retryable || System.nanoTime() > deadline) {
+            if (!retryable || deadline.hasExpired()) {
                 return new ChangeResult.Failed(error + ": " + status.get().getErrorMsg());
             }
             TimeUnit.NANOSECONDS.sleep(StoreLimits.RAFT_RETRY_INTERVAL.toNanos());
@@ -134,12 +135,12 @@ final class Voters implements Quorum {
     }
 
     private boolean transfer(PeerId successor, Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         if (!node.transferLeadershipTo(successor).isOk()) {
             return false;
         }
         var self = node.getNodeId().getPeerId();
-        while (System.nanoTime() < deadline) {
+        while (!deadline.hasExpired()) {
             var leader = node.getLeaderId();
             if (leader != null && !leader.isEmpty() && !leader.equals(self)) {
                 return true;

@@ -6,6 +6,7 @@ import io.grpc.ServerTransportFilter;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.stackctl.wire.retry.Deadline;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -37,8 +38,7 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
 
     private int usedPermits;
 
-    /** {@code queuedAt} is a {@link System#nanoTime} value. */
-    private record QueuedConnection(Channel connection, long queuedAt) {
+    private record QueuedConnection(Channel connection, Deadline deadline) {
         /**
          * Closes the connection forcibly, because an ordinary close requires an event loop, which it does not have yet.
          */
@@ -72,7 +72,7 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof Channel connection) {
-            waiting.addLast(new QueuedConnection(connection, System.nanoTime()));
+            waiting.addLast(new QueuedConnection(connection, Deadline.after(TrustLimits.DIAL_TIMEOUT)));
             admit(context);
         } else {
             context.fireChannelRead(message);
@@ -99,8 +99,7 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
      * up.
      */
     private boolean oldestHasExpired() {
-        return !waiting.isEmpty()
-                && System.nanoTime() - waiting.getFirst().queuedAt() > TrustLimits.DIAL_TIMEOUT.toNanos();
+        return !waiting.isEmpty() && waiting.getFirst().deadline().hasExpired();
     }
 
     private void start(ChannelHandlerContext context, Channel connection) {

@@ -15,6 +15,7 @@ import io.stackctl.wire.proto.IssueCertificateRequest;
 import io.stackctl.wire.proto.IssuedCertificate;
 import io.stackctl.wire.proto.NodeAvailabilityMessage;
 import io.stackctl.wire.proto.ProblemKind;
+import io.stackctl.wire.retry.Deadline;
 import java.net.SocketException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -76,7 +77,7 @@ public final class JoinClient {
      * @throws TrustException if no manager responds or the request is rejected
      */
     public JoinOutcome join(JoinParameters parameters, List<PeerAddress> managers) throws TrustException {
-        long deadline = System.nanoTime() + TrustLimits.JOIN_TIMEOUT.toNanos();
+        var deadline = Deadline.after(TrustLimits.JOIN_TIMEOUT);
         int resets = 0;
         while (true) {
             switch (tryManagers(parameters, managers)) {
@@ -88,7 +89,7 @@ public final class JoinClient {
                 case JoinResponse.Unreachable(var error) -> throw error;
                 case JoinResponse.RetryLater(var error) -> {
                     resets += error.getCause() instanceof StatusRuntimeException failure && wasReset(failure) ? 1 : 0;
-                    if (System.nanoTime() - deadline >= 0 || resets == TrustLimits.MAX_JOIN_RESETS) {
+                    if (deadline.hasExpired() || resets == TrustLimits.MAX_JOIN_RESETS) {
                         throw error;
                     }
                     pause(error);

@@ -9,6 +9,7 @@ import io.stackctl.wire.LogMarks;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.LogLine;
 import io.stackctl.wire.proto.LogsRequest;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,11 +55,10 @@ public final class LogFeed implements AutoCloseable {
 
     /** Returns the next line, or empty after the last line or on timeout. */
     public Optional<Responses.LoggedLine> next(Duration timeout) throws ClusterException, InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         while (true) {
             try {
-                var line =
-                        Optional.ofNullable(call.read(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS));
+                var line = Optional.ofNullable(call.read(deadline.remainingNanos(), TimeUnit.NANOSECONDS));
                 if (line.isEmpty() || isNew(line.get())) {
                     return line.map(ResponseMessages::line);
                 }

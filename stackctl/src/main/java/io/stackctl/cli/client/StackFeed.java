@@ -10,6 +10,7 @@ import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.StackStatusMessage;
 import io.stackctl.wire.proto.WatchStackRequest;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -37,10 +38,10 @@ public final class StackFeed implements AutoCloseable {
      * @throws ClusterException if the manager rejects the call or is no longer reachable
      */
     public Optional<StackStatus> next(Duration timeout) throws ClusterException, InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         while (true) {
             try {
-                StackStatusMessage message = call.read(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+                StackStatusMessage message = call.read(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
                 if (message != null) {
                     reconnection.succeeded();
                     return Optional.of(ResponseMessages.status(message));

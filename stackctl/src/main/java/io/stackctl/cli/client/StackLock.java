@@ -11,6 +11,7 @@ import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.LockStacksReply;
 import io.stackctl.wire.proto.LockStacksRequest;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -68,13 +69,12 @@ public final class StackLock implements AutoCloseable {
     }
 
     private void await(Duration timeout, Consumer<LockHolder> onWait) throws ClusterException, InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         var retries = new RetryWindow(Limits.RECONNECT_TIMEOUT);
         Optional<LockHolder> holder = Optional.empty();
         while (!held) {
             // The manager sends its first response immediately, so wait for it even if the lock timeout is zero.
-            long remaining =
-                    holder.isEmpty() ? Limits.CALL_TIMEOUT.toNanos() : Math.max(0, deadline - System.nanoTime());
+            long remaining = holder.isEmpty() ? Limits.CALL_TIMEOUT.toNanos() : deadline.remainingNanos();
             try {
                 var reply = call.read(remaining, TimeUnit.NANOSECONDS);
                 if (reply == null) {

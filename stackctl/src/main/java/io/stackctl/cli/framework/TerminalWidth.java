@@ -1,6 +1,7 @@
 package io.stackctl.cli.framework;
 
 import io.stackctl.cli.client.RemoteCommand.Size;
+import io.stackctl.wire.retry.Deadline;
 
 /** The terminal's width, refreshed periodically because the window can be resized. */
 public final class TerminalWidth {
@@ -8,7 +9,7 @@ public final class TerminalWidth {
     public static final int DEFAULT_WIDTH = 80;
 
     private int columns = DEFAULT_WIDTH;
-    private long queriedAt = System.nanoTime() - Limits.WIDTH_REFRESH_INTERVAL.toNanos();
+    private Deadline nextQuery = Deadline.expired();
 
     /** Returns the width to wrap stdout to. On a terminal, {@code COLUMNS} overrides the window's size. */
     public static int ofOutput(CommandContext context) {
@@ -20,9 +21,9 @@ public final class TerminalWidth {
     }
 
     public int columns() {
-        if (System.nanoTime() - queriedAt >= Limits.WIDTH_REFRESH_INTERVAL.toNanos()) {
+        if (nextQuery.hasExpired()) {
             columns = query();
-            queriedAt = System.nanoTime();
+            nextQuery = Deadline.after(Limits.WIDTH_REFRESH_INTERVAL);
         }
         return columns;
     }

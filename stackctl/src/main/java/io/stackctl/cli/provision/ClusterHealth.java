@@ -6,6 +6,7 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +24,7 @@ final class ClusterHealth {
     }
 
     static void await(Duration timeout, Check check) throws CommandException, InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         while (true) {
             List<String> problems;
             try {
@@ -34,7 +35,7 @@ final class ClusterHealth {
             if (problems.isEmpty()) {
                 return;
             }
-            if (System.nanoTime() - deadline >= 0) {
+            if (deadline.hasExpired()) {
                 throw CommandException.error(
                         "not healthy after " + timeout.toSeconds() + "s: " + String.join("; ", problems));
             }

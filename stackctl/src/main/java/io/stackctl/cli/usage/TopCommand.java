@@ -10,6 +10,7 @@ import io.stackctl.cli.framework.FormatOptions;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.Output;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.wire.retry.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -86,8 +87,8 @@ public final class TopCommand implements Callable<Integer> {
                 var samples = new UsageSamples(client)) {
             var services = services(client);
             samples.subscribe(UsageSamples.nodesOf(services));
-            long deadline = System.nanoTime() + FIRST_SAMPLE_TIMEOUT.toNanos();
-            while (!samples.hasInitialSamples() && System.nanoTime() - deadline < 0) {
+            var deadline = Deadline.after(FIRST_SAMPLE_TIMEOUT);
+            while (!samples.hasInitialSamples() && !deadline.hasExpired()) {
                 TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
             }
             if (!live) {

@@ -24,6 +24,7 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.StackPhase;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class DeployWait {
     private final ProgressPrinter printer;
     private final FailureLogs logs;
     private final Optional<Duration> timeout;
-    private Countdown countdown;
+    private Deadline deadline;
     private boolean timeoutExtended;
     private List<String> skippedServices = List.of();
     private final TaskFailures failures = new TaskFailures();
@@ -61,7 +62,7 @@ public final class DeployWait {
         this.expected = expected;
         this.printer = printer;
         this.timeout = timeout;
-        this.countdown = new Countdown(timeout);
+        this.deadline = Deadline.after(timeout);
         this.logs = new FailureLogs(client);
     }
 
@@ -83,16 +84,16 @@ public final class DeployWait {
 
     private ExitCode await(StackFeed feed) throws ClusterException, InterruptedException {
         while (true) {
-            if (countdown.hasExpired() && !timeoutExtended && isProjectRollingBack()) {
+            if (deadline.hasExpired() && !timeoutExtended && isProjectRollingBack()) {
                 timeoutExtended = true;
-                countdown = new Countdown(timeout);
+                deadline = Deadline.after(timeout);
             }
-            if (countdown.hasExpired()) {
+            if (deadline.hasExpired()) {
                 return awaitFirstStatus(feed).orElseGet(this::finishTimedOut);
             }
-            Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
+            Optional<StackStatus> status = feed.next(deadline.atMost(printer.interval()));
             if (status.isEmpty()) {
-                printer.tick(context.clock().instant(), countdown.remaining());
+                printer.tick(context.clock().instant(), deadline.remainingIfLimited());
                 continue;
             }
             Optional<ExitCode> exitCode = onStatus(status.get());
@@ -132,7 +133,7 @@ public final class DeployWait {
         List<ProgressEvent> events = awaited.events(last, status, expected);
         last = Optional.of(status);
         status.services().forEach(service -> service.tasks().forEach(failures::observe));
-        printer.show(awaited.view(status, expected), events, context.clock().instant(), countdown.remaining());
+        printer.show(awaited.view(status, expected), events, context.clock().instant(), deadline.remainingIfLimited());
         for (ProgressEvent event : events) {
             if (event.failedTask().isPresent()
                     && failures.add(event.service(), event.failedTask().get())) {
@@ -227,7 +228,7 @@ public final class DeployWait {
     private ExitCode finishConverged() {
         printRepeatCounts(failures.repeated());
         if (expected.changed() || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)) {
-            printMessage(awaited.convergedMessage(countdown.elapsed()));
+            printMessage(awaited.convergedMessage(deadline.elapsed()));
         } else {
             printMessage(Expectation.unchangedMessage(expected.uncheckedServices()));
         }

@@ -7,8 +7,8 @@ import io.stackctl.cli.progress.Limits;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.TaskDescriptions;
 import io.stackctl.cluster.Task;
+import io.stackctl.wire.retry.Deadline;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,10 +49,10 @@ final class FailureLogs {
         var request = new Requests.Logs(
                 "", List.of(task.id().value()), false, Optional.empty(), Optional.empty(), Optional.of((long)
                         Limits.LOG_EXCERPT_LINES));
-        long deadline = System.nanoTime() + Limits.LOG_EXCERPT_TIMEOUT.toNanos();
+        var deadline = Deadline.after(Limits.LOG_EXCERPT_TIMEOUT);
         try (var feed = client.logs(request, _ -> {})) {
             while (lines.size() < Limits.LOG_EXCERPT_LINES) {
-                var line = feed.next(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+                var line = feed.next(deadline.remaining());
                 if (line.isEmpty()) {
                     return;
                 }

@@ -21,6 +21,7 @@ import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -41,7 +42,7 @@ public final class MovedTasks {
     private final Predicate<Task> mustLeave;
     private final StartWatch watch;
     private final Instant start;
-    private final Countdown timer = new Countdown(Optional.empty());
+    private final Deadline timer = Deadline.after(Optional.empty());
     private final Map<ServiceId, Set<Slot>> slots = new TreeMap<>();
     private final Set<ServiceId> announced = new TreeSet<>();
     private final Set<String> starting = new TreeSet<>();

@@ -3,6 +3,7 @@ package io.stackctl.node.agent.condition;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.io.DiskUsage;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public final class DiskCheck {
     /** The last known value is kept while the engine is unresponsive, which a full disk can cause. */
     private volatile List<Path> engineDirectories = List.of();
 
-    private long nextQueryAt = System.nanoTime();
+    private Deadline nextQueryAt = Deadline.expired();
 
     public DiskCheck(Path dataDirectory, ContainerRuntime runtime) {
         this.dataDirectory = dataDirectory;
@@ -81,7 +82,7 @@ public final class DiskCheck {
     private void queryEngine() throws InterruptedException {
         queryLock.lockInterruptibly();
         try {
-            if (System.nanoTime() - nextQueryAt >= 0) {
+            if (nextQueryAt.hasExpired()) {
                 var pause = ConditionLimits.ENGINE_DIRECTORY_INTERVAL;
                 try {
                     var engine = runtime.describe();
@@ -90,7 +91,7 @@ public final class DiskCheck {
                 } catch (RuntimeFailure _) {
                     pause = ConditionLimits.ENGINE_DIRECTORY_RETRY_DELAY;
                 }
-                nextQueryAt = System.nanoTime() + pause.toNanos();
+                nextQueryAt = Deadline.after(pause);
             }
         } finally {
             queryLock.unlock();

@@ -10,6 +10,7 @@ import io.stackctl.wire.proto.NodePathMessage;
 import io.stackctl.wire.proto.ProbeReport;
 import io.stackctl.wire.proto.ProbeRequest;
 import io.stackctl.wire.proto.ProbeTargetMessage;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -121,9 +122,9 @@ public final class ConnectivityProber implements AutoCloseable {
 
     /** Retries, because two nodes that just began sharing a network may still be exchanging keys. */
     private EncryptedPathMessage probeEncrypted(Ipv4Address other) {
-        long deadline = System.nanoTime() + ProbeLimits.HANDSHAKE_TIMEOUT.toNanos();
+        var deadline = Deadline.after(ProbeLimits.HANDSHAKE_TIMEOUT);
         var responds = encrypted.apply(other);
-        while (responds.equals(Optional.of(false)) && System.nanoTime() - deadline < 0) {
+        while (responds.equals(Optional.of(false)) && !deadline.hasExpired()) {
             try {
                 TimeUnit.NANOSECONDS.sleep(ProbeLimits.DATAGRAM_TIMEOUT.toNanos());
             } catch (InterruptedException _) {

@@ -1,6 +1,7 @@
 package io.stackctl.node.agent.probe;
 
 import io.stackctl.node.probe.ProbeLimits;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -102,10 +103,10 @@ final class NetworkPathProbe {
 
     private static int receive(DatagramSocket socket, int expected) throws IOException {
         int largest = 0;
-        long deadline = System.nanoTime() + ProbeLimits.DATAGRAM_TIMEOUT.toNanos();
+        var deadline = Deadline.after(ProbeLimits.DATAGRAM_TIMEOUT);
         var packet = new DatagramPacket(new byte[ProbeLimits.MAX_PACKET_BYTES], ProbeLimits.MAX_PACKET_BYTES);
         while (largest < expected) {
-            long remaining = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            long remaining = deadline.remaining().toMillis();
             if (remaining <= 0) {
                 break;
             }

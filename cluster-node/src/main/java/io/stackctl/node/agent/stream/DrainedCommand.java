@@ -2,6 +2,7 @@ package io.stackctl.node.agent.stream;
 
 import io.stackctl.node.docker.ContainerCommand;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.wire.retry.Deadline;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public final class DrainedCommand implements ContainerCommand {
     private Optional<RuntimeFailure> failure = Optional.empty();
     private int bufferedBytes;
     private boolean lookupStarted;
-    private long polledAt;
+    private Deadline nextPoll = Deadline.expired();
     private boolean exited;
     private boolean ended;
 
@@ -60,7 +61,7 @@ public final class DrainedCommand implements ContainerCommand {
         notifyAll();
         if (bufferedBytes >= Limits.READ_AHEAD_BYTES && !lookupStarted) {
             lookupStarted = true;
-            polledAt = System.nanoTime();
+            nextPoll = Deadline.after(Limits.EXIT_POLL_INTERVAL);
             Thread.ofVirtual().name("command-process").start(this::lookUpProcess);
         }
         while (!ended && bufferedBytes >= (exited ? Limits.DRAIN_BYTES : Limits.READ_AHEAD_BYTES)) {
@@ -75,8 +76,8 @@ public final class DrainedCommand implements ContainerCommand {
 
     /** A process that is unknown counts as exited, which at worst fills the larger buffer. */
     private void pollProcess() {
-        if (System.nanoTime() - polledAt >= Limits.EXIT_POLL_INTERVAL.toNanos()) {
-            polledAt = System.nanoTime();
+        if (nextPoll.hasExpired()) {
+            nextPoll = Deadline.after(Limits.EXIT_POLL_INTERVAL);
             exited = process.filter(isRunning).isEmpty();
         }
     }

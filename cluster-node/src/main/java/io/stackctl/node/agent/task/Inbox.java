@@ -2,9 +2,9 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Desired;
 import io.stackctl.view.TaskAssignment;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Holds a runner's latest instructions and a wake-up flag. New instructions replace old ones and signals coalesce, so nothing
@@ -61,17 +61,12 @@ public final class Inbox {
 
     /** Waits for a signal or the timeout, and returns the latest instructions. */
     synchronized Instructions await(Optional<Duration> timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.orElse(Duration.ZERO).toNanos();
-        while (!signaled) {
-            if (timeout.isEmpty()) {
+        if (timeout.isPresent()) {
+            var _ = Deadline.after(timeout).await(this, () -> signaled);
+        } else {
+            while (!signaled) {
                 wait();
-                continue;
             }
-            long remaining = deadline - System.nanoTime();
-            if (remaining <= 0) {
-                break;
-            }
-            TimeUnit.NANOSECONDS.timedWait(this, remaining);
         }
         signaled = false;
         return instructions;

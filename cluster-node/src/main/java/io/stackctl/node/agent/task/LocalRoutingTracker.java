@@ -5,8 +5,8 @@ import io.stackctl.cluster.TaskAddress;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
+import io.stackctl.wire.retry.Deadline;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /*
  * Managers stop a task once every node has removed it from DNS and load balancing, but they do not wait for a
@@ -28,12 +28,7 @@ public final class LocalRoutingTracker {
 
     /** Blocks until this node routes no new connections to the task, or a timeout passes. */
     synchronized void awaitUnrouted(TaskAssignment task) throws InterruptedException {
-        long deadline = System.nanoTime() + AgentLimits.LOCAL_DRAIN_TIMEOUT.toNanos();
-        for (long remaining = deadline - System.nanoTime();
-                remaining > 0 && routesTo(task);
-                remaining = deadline - System.nanoTime()) {
-            TimeUnit.NANOSECONDS.timedWait(this, remaining);
-        }
+        var _ = Deadline.after(AgentLimits.LOCAL_DRAIN_TIMEOUT).await(this, () -> !routesTo(task));
     }
 
     private boolean routesTo(TaskAssignment task) {

@@ -6,10 +6,10 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.project.SharedNamespaces;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /*
  * Runners and the data plane receive a desired state at the same time, and either may be faster. The desired state that
@@ -46,13 +46,7 @@ public final class NetworkReadiness {
 
     /** Returns whether the task may start, after waiting at most {@code timeout} for that. */
     synchronized boolean await(TaskAssignment task, Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        for (long remaining = timeout.toNanos();
-                remaining > 0 && !isReady(task);
-                remaining = deadline - System.nanoTime()) {
-            TimeUnit.NANOSECONDS.timedWait(this, remaining);
-        }
-        return isReady(task);
+        return Deadline.after(timeout).await(this, () -> isReady(task));
     }
 
     private boolean isReady(TaskAssignment task) {

@@ -7,6 +7,7 @@ import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.storage.WrittenStorage;
 import io.stackctl.view.TaskAssignment;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ public final class StaleTaskBarrier implements AutoCloseable {
 
     private boolean sweepPending;
     private Duration maxWait = Duration.ZERO;
-    private long deadline;
+    private Deadline deadline = Deadline.expired();
     private Optional<Thread> waiter = Optional.empty();
     private Runnable onOpen = () -> {};
 
@@ -76,7 +77,7 @@ public final class StaleTaskBarrier implements AutoCloseable {
                 .map(task -> task.spec().container().stopGrace())
                 .reduce(minGrace, (a, b) -> a.compareTo(b) > 0 ? a : b);
         maxWait = maxGrace.plus(timeout);
-        deadline = System.nanoTime() + maxWait.toNanos();
+        deadline = Deadline.after(maxWait);
         stopping.addAll(staleTasks.keySet());
         staleTasks.forEach((key, task) -> writtenByTasks.put(
                 key.task().value(),
@@ -167,17 +168,16 @@ public final class StaleTaskBarrier implements AutoCloseable {
 
     /** Waits briefly and returns whether the barrier is open. */
     private synchronized boolean awaitOpen(boolean responds) throws InterruptedException {
-        long now = System.nanoTime();
         if (!responds) {
-            deadline = now + maxWait.toNanos();
-        } else if (deadline - now <= 0) {
+            deadline = Deadline.after(maxWait);
+        } else if (deadline.hasExpired()) {
             waitReason().ifPresent(reason -> LOG.warn("starting tasks after a timeout; they were still {}", reason));
             stopping.clear();
             sweepPending = false;
         }
         if (waitReason().isPresent()) {
             long pollNanos = AgentLimits.STALE_TASK_POLL_INTERVAL.toNanos();
-            TimeUnit.NANOSECONDS.timedWait(this, Math.clamp(deadline - now, 1, pollNanos));
+            TimeUnit.NANOSECONDS.timedWait(this, Math.clamp(deadline.remainingNanos(), 1, pollNanos));
         }
         if (waitReason().isPresent()) {
             return false;

@@ -5,11 +5,11 @@ import io.stackctl.node.docker.ContainerRuntime.ContainerSummary;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -33,8 +33,8 @@ public final class Sweeper implements AutoCloseable {
     private boolean allowed;
     private boolean requested;
 
-    /** When the next low-priority sweep is due, in {@link System#nanoTime} units. */
-    private OptionalLong due = OptionalLong.empty();
+    /** When the next low-priority sweep is due. */
+    private Optional<Deadline> due = Optional.empty();
 
     /** {@code knownTasks} supplies the IDs of the tasks that have a runner. */
     public Sweeper(TaskRunnerContext context, Supplier<SortedSet<String>> knownTasks) {
@@ -66,7 +66,7 @@ public final class Sweeper implements AutoCloseable {
      */
     public synchronized void sweepLater() {
         if (due.isEmpty()) {
-            due = OptionalLong.of(System.nanoTime() + AgentLimits.SWEEP_DELAY.toNanos());
+            due = Optional.of(Deadline.after(AgentLimits.SWEEP_DELAY));
             notifyAll();
         }
     }
@@ -97,11 +97,11 @@ public final class Sweeper implements AutoCloseable {
         while (!allowed || (!requested && due.isEmpty())) {
             wait();
         }
-        while (!requested && due.getAsLong() - System.nanoTime() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, due.getAsLong() - System.nanoTime());
+        if (due.isPresent()) {
+            var _ = due.get().await(this, () -> requested);
         }
         requested = false;
-        due = OptionalLong.empty();
+        due = Optional.empty();
     }
 
     private void sweep() throws RuntimeFailure, IOException, InterruptedException {

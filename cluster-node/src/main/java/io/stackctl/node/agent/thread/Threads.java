@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.thread;
 
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 
@@ -18,12 +19,11 @@ public final class Threads {
 
     /** Waits up to {@code timeout} in total for the started threads to exit. */
     public static void await(Collection<Thread> threads, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         try {
             for (var thread : threads) {
-                long remaining = deadline - System.nanoTime();
-                if (remaining > 0 && thread.getState() != Thread.State.NEW) {
-                    var _ = thread.join(Duration.ofNanos(remaining));
+                if (!deadline.hasExpired() && thread.getState() != Thread.State.NEW) {
+                    var _ = thread.join(deadline.remaining());
                 }
             }
         } catch (InterruptedException _) {

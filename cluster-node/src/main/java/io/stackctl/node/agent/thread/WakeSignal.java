@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.thread;
 
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /** A flag that one thread waits for and other threads raise. Repeated signals coalesce. */
 public final class WakeSignal {
@@ -14,15 +14,8 @@ public final class WakeSignal {
 
     /** Waits for the flag and clears it. Returns false on timeout. */
     public synchronized boolean await(Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!raised) {
-            long remaining = deadline - System.nanoTime();
-            if (remaining <= 0) {
-                return false;
-            }
-            TimeUnit.NANOSECONDS.timedWait(this, remaining);
-        }
+        boolean woken = Deadline.after(timeout).await(this, () -> raised);
         raised = false;
-        return true;
+        return woken;
     }
 }

@@ -1,9 +1,9 @@
 package io.stackctl.node.backup.agent;
 
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** The backups that have or need a mirror. Each waits only for earlier ones, so no two wait for each other. */
 final class MirrorQueue {
@@ -24,11 +24,9 @@ final class MirrorQueue {
 
         /** Returns when the earlier backups have released their mirrors, or after the timeout. */
         void awaitEarlier(Duration timeout) throws InterruptedException {
-            long deadline = System.nanoTime() + timeout.toNanos();
+            var deadline = Deadline.after(timeout);
             synchronized (MirrorQueue.this) {
-                while (!isFirst() && deadline - System.nanoTime() > 0) {
-                    TimeUnit.NANOSECONDS.timedWait(MirrorQueue.this, deadline - System.nanoTime());
-                }
+                var _ = deadline.await(MirrorQueue.this, this::isFirst);
             }
         }
 

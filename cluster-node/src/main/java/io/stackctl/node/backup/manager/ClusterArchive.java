@@ -13,6 +13,7 @@ import io.stackctl.node.store.DurableFiles;
 import io.stackctl.node.store.Passphrase;
 import io.stackctl.node.volume.manager.AbortCheck;
 import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.wire.retry.Deadline;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -88,9 +89,9 @@ record ClusterArchive(NodeId self, Optional<Path> images, AtomicReference<Option
     /** Returns the state once this manager has the layers of its images, or after a timeout. */
     private static ClusterState awaitLayers(Supplier<ClusterState> current, Path layers, AbortCheck guard)
             throws StatusException, InterruptedException {
-        long deadline = System.nanoTime() + BackupLimits.LAYER_TIMEOUT.toNanos();
+        var deadline = Deadline.after(BackupLimits.LAYER_TIMEOUT);
         ClusterState state = current.get();
-        while (!incompleteImages(state, layers).isEmpty() && System.nanoTime() - deadline < 0) {
+        while (!incompleteImages(state, layers).isEmpty() && !deadline.hasExpired()) {
             guard.check();
             TimeUnit.NANOSECONDS.sleep(BackupLimits.POLL_INTERVAL.toNanos());
             state = current.get();

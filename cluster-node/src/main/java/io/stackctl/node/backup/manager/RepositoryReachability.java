@@ -8,6 +8,7 @@ import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.node.volume.manager.VolumeNodes;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.VolumeCommand;
+import io.stackctl.wire.retry.Deadline;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
@@ -16,7 +17,7 @@ import java.util.concurrent.Executors;
 record RepositoryReachability(VolumeNodes nodes, Restic.PreparedRepository repository, Operation operation) {
     void check() throws StatusException, InterruptedException {
         var failures = new ConcurrentSkipListMap<NodeId, String>();
-        long deadline = System.nanoTime() + BackupLimits.NODE_CHECK_TIMEOUT.toNanos();
+        var deadline = Deadline.after(BackupLimits.NODE_CHECK_TIMEOUT);
         try (var threads = Executors.newFixedThreadPool(
                 BackupLimits.MAX_NODE_CHECKS, Thread.ofVirtual().factory())) {
             for (NodeId node : operation.state().nodes().keys().toList()) {
@@ -29,11 +30,11 @@ record RepositoryReachability(VolumeNodes nodes, Restic.PreparedRepository repos
         }
     }
 
-    private Optional<String> failure(NodeId node, long deadline) {
+    private Optional<String> failure(NodeId node, Deadline deadline) {
         String subject = "node " + VolumeReasons.name(operation.state(), node);
         AbortCheck inTime = () -> {
             operation.check();
-            if (System.nanoTime() - deadline > 0) {
+            if (deadline.hasExpired()) {
                 throw Refusals.refused(subject + " did not respond in time");
             }
         };

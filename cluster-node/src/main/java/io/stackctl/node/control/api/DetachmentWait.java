@@ -7,7 +7,7 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.plan.NetworkPlans;
 import io.stackctl.spec.StackSpec;
-import java.time.Duration;
+import io.stackctl.wire.retry.Deadline;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -66,15 +66,14 @@ final class DetachmentWait {
 
     private void await(Stream<Network> removed) throws InterruptedException {
         var networks = removed.toList();
-        long deadline = System.nanoTime() + RequestLimits.DETACHMENT_TIMEOUT.toNanos();
+        var deadline = Deadline.after(RequestLimits.DETACHMENT_TIMEOUT);
         while (!publisher.closed()) {
             var state = publisher.state();
-            long remaining = deadline - System.nanoTime();
-            if (remaining <= 0
+            if (deadline.hasExpired()
                     || networks.stream().noneMatch(network -> NetworkPlans.hasStandaloneContainers(state, network))) {
                 return;
             }
-            var _ = publisher.awaitAfter(state.revision(), Duration.ofNanos(remaining));
+            var _ = publisher.awaitAfter(state.revision(), deadline.remaining());
         }
     }
 }

@@ -29,6 +29,7 @@ import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;
 import io.stackctl.wire.proto.ExecStart;
 import io.stackctl.wire.proto.ManagerMessage;
+import io.stackctl.wire.retry.Deadline;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -239,9 +240,9 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                 .get(node)
                 .filter(known -> known.status().state() != Node.State.DOWN)
                 .isPresent();
-        long deadline = System.nanoTime() + ExecLimits.NODE_TIMEOUT.toNanos();
+        var deadline = Deadline.after(ExecLimits.NODE_TIMEOUT);
         var session = agents.session(node);
-        while (up && session.isEmpty() && System.nanoTime() - deadline < 0) {
+        while (up && session.isEmpty() && !deadline.hasExpired()) {
             TimeUnit.NANOSECONDS.sleep(ExecLimits.NODE_POLL_INTERVAL.toNanos());
             session = agents.session(node);
         }

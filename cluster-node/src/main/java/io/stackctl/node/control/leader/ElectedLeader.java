@@ -4,6 +4,7 @@ import io.grpc.Channel;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.store.transport.PeerChannels;
+import io.stackctl.wire.retry.Deadline;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -36,11 +37,11 @@ public final class ElectedLeader implements Forwarding.Leaders {
 
     @Override
     public Optional<Channel> await() throws InterruptedException {
-        long deadline = System.nanoTime() + LeaderLimits.LEADER_TIMEOUT.toNanos();
+        var deadline = Deadline.after(LeaderLimits.LEADER_TIMEOUT);
         while (true) {
             var current = leader.get();
             // This manager may have been elected while waiting, in which case no other leader will appear.
-            if (current.equals(Optional.of(self)) || System.nanoTime() > deadline) {
+            if (current.equals(Optional.of(self)) || deadline.hasExpired()) {
                 return Optional.empty();
             }
             var found = current.flatMap(channels::channelTo);

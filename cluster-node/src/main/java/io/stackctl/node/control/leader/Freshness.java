@@ -2,6 +2,7 @@ package io.stackctl.node.control.leader;
 
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.store.Quorum;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -39,12 +40,12 @@ public final class Freshness implements AutoCloseable {
      * time.
      */
     public boolean await(Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         while (true) {
             if (confirmWithQuorum()) {
                 return true;
             }
-            if (System.nanoTime() - deadline >= 0) {
+            if (deadline.hasExpired()) {
                 return false;
             }
             TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER_WAIT.toNanos());

@@ -7,6 +7,7 @@ import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.Quorum;
+import io.stackctl.wire.retry.Deadline;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -36,14 +37,14 @@ public final class ReachableManagers {
      * late. On a follower, returns the nodes that the cluster state marks as ready.
      */
     public SortedSet<NodeId> poll(ClusterState state, Predicate<SortedSet<NodeId>> enough) throws InterruptedException {
-        long deadline = System.nanoTime() + DisasterRecoveryLimits.MANAGER_TIMEOUT.toNanos();
+        var deadline = Deadline.after(DisasterRecoveryLimits.MANAGER_TIMEOUT);
         while (true) {
             var responded = quorum.get().map(Quorum::responsiveVoters).orElse(List.of());
             if (responded.isEmpty()) {
                 return readyNodes(state);
             }
             var reachable = currentVoters(responded, state);
-            if (enough.test(reachable) || System.nanoTime() - deadline >= 0) {
+            if (enough.test(reachable) || deadline.hasExpired()) {
                 return reachable;
             }
             TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER_WAIT.toNanos());

@@ -8,6 +8,7 @@ import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.Quorum;
+import io.stackctl.wire.retry.Deadline;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -34,8 +35,8 @@ public final class Recovery {
                 .orElseThrow(() -> Status.UNAVAILABLE
                         .withDescription("this manager's store is not open yet; try again")
                         .asException());
-        long deadline = System.nanoTime() + DisasterRecoveryLimits.RECOVERY_QUORUM_TIMEOUT.toNanos();
-        while (System.nanoTime() < deadline) {
+        var deadline = Deadline.after(DisasterRecoveryLimits.RECOVERY_QUORUM_TIMEOUT);
+        while (!deadline.hasExpired()) {
             if (group.awaitFresh(DisasterRecoveryLimits.RECOVERY_CHECK_TIMEOUT)) {
                 if (wasInterrupted(group)) {
                     return;

@@ -19,6 +19,7 @@ import io.stackctl.wire.proto.LogMark;
 import io.stackctl.wire.proto.LogOptions;
 import io.stackctl.wire.proto.LogRequest;
 import io.stackctl.wire.proto.ManagerMessage;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ final class LogAggregator implements AutoCloseable {
      *
      * @param source the node's input to the timestamp merge, opened early so that the merge waits for the node's lines
      */
-    private record PendingNode(int source, long since) {}
+    private record PendingNode(int source, Deadline deadline) {}
 
     /** A log request sent to one node. */
     private final class NodeLogStream implements LogBroker.LogSubscriber {
@@ -172,8 +173,9 @@ final class LogAggregator implements AutoCloseable {
                 .get(node)
                 .filter(stored -> stored.status().state() == Node.State.READY)
                 .isPresent();
-        var pending = pendingNodes.computeIfAbsent(node, _ -> new PendingNode(lines.open(), System.nanoTime()));
-        if (!up || System.nanoTime() - pending.since > LogLimits.NODE_TIMEOUT.toNanos()) {
+        var pending = pendingNodes.computeIfAbsent(
+                node, _ -> new PendingNode(lines.open(), Deadline.after(LogLimits.NODE_TIMEOUT)));
+        if (!up || pending.deadline.hasExpired()) {
             markUnavailable(state, node);
             lines.end(pending.source);
         }

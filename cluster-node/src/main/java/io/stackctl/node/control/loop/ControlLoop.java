@@ -6,6 +6,7 @@ import io.stackctl.node.limits.Limits;
 import io.stackctl.node.metrics.DurationHistogram;
 import io.stackctl.node.store.Store;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -182,10 +183,10 @@ public final class ControlLoop implements AutoCloseable {
      */
     public <T> CompletableFuture<Outcome<T>> submitWhenLeader(Request<T> request, Duration timeout)
             throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (awaitLeading(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
+        var deadline = Deadline.after(timeout);
+        while (awaitLeading(deadline.remaining())) {
             var outcome = submit(request);
-            if (!lostLeadership(outcome) || System.nanoTime() > deadline) {
+            if (!lostLeadership(outcome) || deadline.hasExpired()) {
                 return outcome;
             }
         }
@@ -349,8 +350,8 @@ public final class ControlLoop implements AutoCloseable {
         long untilTick = wakeAt.map(due -> waitNanos(leadership, due)).orElse(Long.MAX_VALUE);
         // The replies to one round of updates arrive in a burst. Splitting it would split each later step of their
         // tasks.
-        long collectUntil =
-                System.nanoTime() + Math.clamp(untilTick, maxGap, maxGap * LoopLimits.MAX_BATCH_DELAY_MULTIPLE);
+        var collectUntil = Deadline.after(
+                Duration.ofNanos(Math.clamp(untilTick, maxGap, maxGap * LoopLimits.MAX_BATCH_DELAY_MULTIPLE)));
         int counted = 0;
         while (message != null) {
             batch.add(message);
@@ -361,10 +362,10 @@ public final class ControlLoop implements AutoCloseable {
                 break;
             }
             if (!(message instanceof Message.OfNode)) {
-                collectUntil = System.nanoTime();
+                collectUntil = Deadline.expired();
             }
             // A batch with a request never waits, so an interrupt leaves no request unanswered.
-            long remaining = Math.min(maxGap, collectUntil - System.nanoTime());
+            long remaining = Math.min(maxGap, collectUntil.remainingNanos());
             message = remaining > 0 ? queue.poll(remaining, TimeUnit.NANOSECONDS) : queue.poll();
         }
         return batch;

@@ -9,6 +9,7 @@ import io.stackctl.view.Pictures;
 import io.stackctl.wire.Build;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.proto.ResumePoint;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -43,7 +44,7 @@ public final class TermStartState {
         final Pictures nodeStates;
         final LastChanges changes;
         final long[] revisionTimes;
-        final long nanoTime = System.nanoTime();
+        final Deadline retention = Deadline.after(RETENTION);
 
         Start(Pictures nodeStates, LastChanges changes, long[] revisionTimes) {
             this.nodeStates = nodeStates;
@@ -104,7 +105,7 @@ public final class TermStartState {
 
     void applied(ClusterState after) {
         revisionTimes[index(after.revision().value())] = Nanos.of(after.at());
-        start = start.filter(known -> System.nanoTime() - known.nanoTime < RETENTION.toNanos());
+        start = start.filter(known -> !known.retention.hasExpired());
     }
 
     void restored(ClusterState state) {

@@ -7,6 +7,7 @@ import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.LastChanges;
 import io.stackctl.view.Pictures;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -70,12 +71,12 @@ public final class UpdateRounds {
      * @return the current round, which may be older than {@code seen}
      */
     public Round awaitAfter(Revision seen, Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         lock.lockInterruptibly();
         try {
             while (true) {
                 startIfDue();
-                long remaining = deadline - System.nanoTime();
+                long remaining = deadline.remainingNanos();
                 if (current.revision().compareTo(seen) > 0 || remaining <= 0 || publisher.closed()) {
                     return current;
                 }

@@ -13,6 +13,7 @@ import io.stackctl.wire.proto.ProbeReport;
 import io.stackctl.wire.proto.ProbeRequest;
 import io.stackctl.wire.proto.ProbeTargetMessage;
 import io.stackctl.wire.proto.ProbedNodeMessage;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -232,12 +233,10 @@ public final class ConnectivityCheck {
                 }
             }
             var results = new TreeMap<NodeId, ProbeReport>();
-            long deadline = System.nanoTime() + timeout.toNanos();
+            var deadline = Deadline.after(timeout);
             for (var entry : pending.entrySet()) {
                 try {
-                    results.put(
-                            entry.getKey(),
-                            entry.getValue().get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS));
+                    results.put(entry.getKey(), entry.getValue().get(deadline.remainingNanos(), TimeUnit.NANOSECONDS));
                 } catch (TimeoutException silent) {
                     // The node is omitted here and reported as not responding.
                 } catch (ExecutionException impossible) {

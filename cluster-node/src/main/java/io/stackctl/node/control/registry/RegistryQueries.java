@@ -5,6 +5,7 @@ import io.stackctl.node.docker.RegistryImage;
 import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.wire.retry.Deadline;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeoutException;
  * registry. An abandoned query ends at its own timeout.
  */
 final class RegistryQueries {
-    private final long deadline = System.nanoTime() + RegistryLimits.REQUEST_TIMEOUT.toNanos();
+    private final Deadline deadline = Deadline.after(RegistryLimits.REQUEST_TIMEOUT);
     private final Map<Query, Future<Optional<RegistryImage>>> started = new HashMap<>();
 
     private record Query(String image, Optional<RegistryLogin> login) {}
@@ -35,7 +36,7 @@ final class RegistryQueries {
 
     Optional<RegistryImage> await(Future<Optional<RegistryImage>> response) throws RuntimeFailure {
         try {
-            return response.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+            return response.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
             throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the registry did not respond in time");
         } catch (InterruptedException _) {

@@ -1,6 +1,7 @@
 package io.stackctl.node.control.rpc;
 
 import io.grpc.stub.ServerCallStreamObserver;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -40,15 +41,14 @@ public final class Outbox<M> {
      * @return false if the stream has ended, or the receiver was not ready within {@code timeout}
      */
     public boolean send(M message, Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         lock.lockInterruptibly();
         try {
             while (!closed && !observer.isReady()) {
-                long remaining = deadline - System.nanoTime();
-                if (remaining <= 0) {
+                if (deadline.hasExpired()) {
                     return false;
                 }
-                var _ = ready.awaitNanos(Math.min(remaining, TimeUnit.SECONDS.toNanos(10)));
+                var _ = ready.awaitNanos(Math.min(deadline.remainingNanos(), TimeUnit.SECONDS.toNanos(10)));
             }
             if (closed) {
                 return false;

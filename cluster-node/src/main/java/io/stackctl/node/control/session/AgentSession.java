@@ -25,6 +25,7 @@ import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.ReportsAccepted;
 import io.stackctl.wire.proto.ResumePoint;
 import io.stackctl.wire.proto.Welcome;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -280,8 +281,8 @@ public final class AgentSession {
      * loses power during a large message stops reading, and must time out as quickly as any other lost node.
      */
     public boolean send(ManagerMessage message) throws InterruptedException {
-        long startedAt = System.nanoTime();
-        while (!ended && !isLost() && System.nanoTime() - startedAt < Limits.SEND_TIMEOUT.toNanos()) {
+        var deadline = Deadline.after(Limits.SEND_TIMEOUT);
+        while (!ended && !isLost() && !deadline.hasExpired()) {
             if (outbox.send(message, checkInterval())) {
                 return true;
             }

@@ -5,6 +5,7 @@ import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Message;
 import io.stackctl.node.probe.ProbeResult;
 import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -45,9 +46,9 @@ final class NodeProbe implements Runnable {
 
     @Override
     public void run() {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         try {
-            while (!shouldStop.getAsBoolean() && System.nanoTime() - deadline < 0) {
+            while (!shouldStop.getAsBoolean() && !deadline.hasExpired()) {
                 loop.post(new Message.Probed(node, ProbeResult.probe(address)));
                 TimeUnit.NANOSECONDS.sleep(interval.toNanos());
             }

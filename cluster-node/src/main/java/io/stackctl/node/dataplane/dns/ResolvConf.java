@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane.dns;
 
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -19,10 +20,10 @@ import java.util.stream.Stream;
 final class ResolvConf {
     private final Path path;
     private final Duration checkInterval;
-    private volatile Snapshot snapshot = new Snapshot(Optional.empty(), List.of(), Optional.empty());
+    private volatile Snapshot snapshot = new Snapshot(Optional.empty(), List.of(), Deadline.expired());
 
-    /** The file's parsed contents. {@code checkedAt} is a {@link System#nanoTime} value. */
-    private record Snapshot(Optional<Version> version, List<InetAddress> servers, Optional<Long> checkedAt) {}
+    /** The file's parsed contents. */
+    private record Snapshot(Optional<Version> version, List<InetAddress> servers, Deadline nextCheck) {}
 
     private record Version(FileTime modified, long size) {}
 
@@ -34,26 +35,24 @@ final class ResolvConf {
     /** Returns the resolvers in file order; empty if the file does not exist. */
     List<InetAddress> servers() {
         Snapshot last = snapshot;
-        long now = System.nanoTime();
-        if (last.checkedAt().isPresent() && now - last.checkedAt().get() < checkInterval.toNanos()) {
+        if (!last.nextCheck().hasExpired()) {
             return last.servers();
         }
-        Snapshot next = read(last, now);
+        Snapshot next = read(last, Deadline.after(checkInterval));
         snapshot = next;
         return next.servers();
     }
 
-    private Snapshot read(Snapshot last, long now) {
+    private Snapshot read(Snapshot last, Deadline nextCheck) {
         try {
             var attributes = Files.readAttributes(path, BasicFileAttributes.class);
             var version = Optional.of(new Version(attributes.lastModifiedTime(), attributes.size()));
             return last.version().equals(version)
-                    ? new Snapshot(version, last.servers(), Optional.of(now))
-                    : new Snapshot(
-                            version, parse(Files.readString(path, StandardCharsets.ISO_8859_1)), Optional.of(now));
+                    ? new Snapshot(version, last.servers(), nextCheck)
+                    : new Snapshot(version, parse(Files.readString(path, StandardCharsets.ISO_8859_1)), nextCheck);
         } catch (IOException _) {
             // The file is being replaced, or the host has no resolver. Either way, check again soon.
-            return new Snapshot(Optional.empty(), List.of(), Optional.of(now));
+            return new Snapshot(Optional.empty(), List.of(), nextCheck);
         }
     }
 

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.stackctl.node.dataplane.dns.DnsTable.ExternalDns;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.limits.FairLimit;
+import io.stackctl.wire.retry.Deadline;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -28,8 +29,8 @@ final class Upstream {
     private final SecureRandom random = new SecureRandom();
     private final FairLimit inFlight;
 
-    /** Servers that recently failed to respond, with the nanoTime until which other servers are tried first. */
-    private final Map<InetSocketAddress, Long> penalties = new ConcurrentHashMap<>();
+    /** Servers that recently failed to respond, with the time until which other servers are tried first. */
+    private final Map<InetSocketAddress, Deadline> penalties = new ConcurrentHashMap<>();
 
     /** Our own listening addresses. Forwarding to them would loop. */
     private volatile Set<InetAddress> ownAddresses = Set.of();
@@ -96,18 +97,15 @@ final class Upstream {
             case ExternalDns.Servers(var configured) -> configured;
             case ExternalDns.NoResolver() -> List.of();
         };
-        long now = System.nanoTime();
+        penalties.values().removeIf(Deadline::hasExpired);
+        // A snapshot, so that the order cannot change during the sort.
+        var penalized = Set.copyOf(penalties.keySet());
         return addresses.stream()
                 .filter(address -> !ownAddresses.contains(address))
                 .limit(DnsLimits.MAX_UPSTREAM_SERVERS)
                 .map(address -> new InetSocketAddress(address, settings.upstreamPort()))
-                .sorted(Comparator.comparing(server -> isPenalized(server, now)))
+                .sorted(Comparator.comparing(penalized::contains))
                 .toList();
-    }
-
-    private boolean isPenalized(InetSocketAddress server, long now) {
-        Long until = penalties.get(server);
-        return until != null && until - now > 0;
     }
 
     void markResponsive(InetSocketAddress server) {
@@ -117,9 +115,7 @@ final class Upstream {
 
     void markUnresponsive(InetSocketAddress server) {
         health.markUnresponsive(server);
-        long now = System.nanoTime();
-        penalties.values().removeIf(until -> until - now <= 0);
-        penalties.put(server, now + DnsLimits.UPSTREAM_PENALTY.toNanos());
+        penalties.put(server, Deadline.after(DnsLimits.UPSTREAM_PENALTY));
     }
 
     UpstreamHealth health() {

@@ -2,6 +2,7 @@ package io.stackctl.node.dataplane.ingress;
 
 import io.stackctl.node.dataplane.ingress.Listener.BindResult;
 import io.stackctl.node.io.EventLoops;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -164,9 +165,9 @@ public final class IngressProxy implements AutoCloseable {
     /** Stops listening, and waits up to {@code timeout} for open connections to end. */
     public void drain(Duration timeout) {
         closeAllBut(Set.of());
-        long start = System.nanoTime();
+        var deadline = Deadline.after(timeout);
         try {
-            while (context.connectionLimit().inUse() > 0 && System.nanoTime() - start < timeout.toNanos()) {
+            while (context.connectionLimit().inUse() > 0 && !deadline.hasExpired()) {
                 Thread.sleep(DRAIN_POLL_INTERVAL);
             }
         } catch (InterruptedException _) {

@@ -1,6 +1,7 @@
 package io.stackctl.node.dataplane.rules;
 
 import io.stackctl.node.dataplane.tunnel.HostProgram;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -17,8 +18,7 @@ final class TableCheck {
     private final HostProgram nft;
     private final String family;
     private final String table;
-    private long checkedAt = System.nanoTime();
-    private Duration pause = Duration.ZERO;
+    private Deadline nextCheck = Deadline.expired();
 
     /**
      * {@code table} must have the set {@link TableText#BRIDGES} and a masquerade rule in the chain {@link
@@ -49,14 +49,13 @@ final class TableCheck {
             return false;
         }
         try {
-            long startedAt = System.nanoTime();
-            if (startedAt - checkedAt < pause.toNanos()) {
+            if (!nextCheck.hasExpired()) {
                 return true;
             }
+            long startedAt = System.nanoTime();
             boolean hasRules = nft.run("", "list", "chain", family, table, TableText.MASQUERADE_CHAIN)
                     .contains("masquerade");
-            checkedAt = System.nanoTime();
-            pause = pauseAfter(Duration.ofNanos(checkedAt - startedAt));
+            nextCheck = Deadline.after(pauseAfter(Duration.ofNanos(System.nanoTime() - startedAt)));
             return hasRules;
         } catch (HostProgram.CommandFailedException gone) {
             return false;

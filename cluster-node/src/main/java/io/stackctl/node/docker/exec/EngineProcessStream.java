@@ -7,6 +7,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
 import io.stackctl.node.docker.http.EngineStream;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.net.SocketException;
 import java.util.Optional;
@@ -143,13 +144,13 @@ final class EngineProcessStream implements ContainerCommand {
     /** Polls, because the engine may close the stream shortly before it knows the exit code. */
     @Override
     public int exitCode() throws RuntimeFailure, InterruptedException {
-        long deadline = System.nanoTime() + EngineLimits.EXIT_CODE_TIMEOUT.toNanos();
+        var deadline = Deadline.after(EngineLimits.EXIT_CODE_TIMEOUT);
         while (true) {
             var state = remote.state();
             if (!state.running()) {
                 return state.exitCode();
             }
-            if (System.nanoTime() - deadline > 0) {
+            if (deadline.hasExpired()) {
                 throw new RuntimeFailure(
                         RuntimeFailure.Kind.BROKEN, "the process closed its output but is still running");
             }

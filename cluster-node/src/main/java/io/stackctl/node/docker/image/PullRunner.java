@@ -8,6 +8,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.limits.FairLimit;
 import io.stackctl.spec.StoredReference;
+import io.stackctl.wire.retry.Deadline;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -191,15 +192,15 @@ final class PullRunner {
         var result = new FutureTask<>(transfer);
         Thread.ofVirtual().name("image-transfer").start(result);
         // An earlier status message, such as a rate limit, is outdated, so replace it at the first check.
-        long reportAt = System.nanoTime()
-                + (pull.detail().isEmpty() ? limits.reportInterval().toNanos() / 3 : 0);
+        var reportAt =
+                pull.detail().isEmpty() ? Deadline.after(limits.reportInterval().dividedBy(3)) : Deadline.expired();
         try {
             while (!awaitDone(result)) {
                 requireNeeded(pull);
-                boolean reportDue = System.nanoTime() - reportAt >= 0;
+                boolean reportDue = reportAt.hasExpired();
                 watchdog.check(reportDue);
                 if (reportDue) {
-                    reportAt = System.nanoTime() + limits.reportInterval().toNanos();
+                    reportAt = Deadline.after(limits.reportInterval());
                 }
             }
         } finally {

@@ -5,6 +5,7 @@ import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.ImageRegistry;
 import io.stackctl.wire.retry.Backoff;
+import io.stackctl.wire.retry.Deadline;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -25,9 +26,9 @@ final class RateLimits {
      */
     private record Account(String registry, Optional<RegistryLogin> credentials) {}
 
-    private record Pause(long until, int failures, String message) {
+    private record Pause(Deadline until, int failures, String message) {
         boolean isActive() {
-            return until - System.nanoTime() > 0;
+            return !until.hasExpired();
         }
     }
 
@@ -47,9 +48,7 @@ final class RateLimits {
         if (before == null || !before.isActive()) {
             int failures = before == null ? 1 : before.failures() + 1;
             var pause = new Backoff(limits.initialBackoff(), limits.maxBackoff()).after(failures);
-            backoffs.putLast(
-                    account,
-                    new Pause(System.nanoTime() + pause.toNanos(), failures, RegistryAccess.safeMessage(failure)));
+            backoffs.putLast(account, new Pause(Deadline.after(pause), failures, RegistryAccess.safeMessage(failure)));
         }
         if (backoffs.size() > RegistryLimits.MAX_CACHED_LOOKUPS) {
             backoffs.pollFirstEntry();

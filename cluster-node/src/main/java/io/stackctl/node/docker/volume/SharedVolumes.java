@@ -6,6 +6,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -23,15 +24,15 @@ public final class SharedVolumes {
 
     private final EngineHttp http;
     private volatile List<String> names = List.of();
-    private volatile long nextRefreshNanos = System.nanoTime();
+    private volatile Deadline nextRefresh = Deadline.expired();
 
     public SharedVolumes(EngineHttp http) {
         this.http = http;
     }
 
     public List<String> names() {
-        if (System.nanoTime() - nextRefreshNanos >= 0) {
-            nextRefreshNanos = System.nanoTime() + REFRESH_INTERVAL.toNanos();
+        if (nextRefresh.hasExpired()) {
+            nextRefresh = Deadline.after(REFRESH_INTERVAL);
             try {
                 names = read(http.call(EngineCall.get("volumes").withTimeout(EngineLimits.DESCRIBE_TIMEOUT)));
             } catch (RuntimeFailure _) {

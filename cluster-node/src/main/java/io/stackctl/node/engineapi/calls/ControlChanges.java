@@ -36,6 +36,7 @@ import io.stackctl.wire.proto.ServiceOptionsMessage;
 import io.stackctl.wire.proto.UpdateNodeReply;
 import io.stackctl.wire.proto.UpdateNodeRequest;
 import io.stackctl.wire.proto.UpdateServiceRequest;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -74,13 +75,14 @@ public final class ControlChanges implements Changes {
             Function<StatusRuntimeException, ApiException> refusal,
             Duration lookupTime)
             throws ApiException, InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        var callDeadline = Deadline.after(TIMEOUT.plus(lookupTime));
+        var deadline = Deadline.after(TIMEOUT);
         while (true) {
             try {
                 return call.apply(ControlGrpc.newBlockingStub(daemon)
-                        .withDeadlineAfter(deadline + lookupTime.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS));
+                        .withDeadlineAfter(callDeadline.remainingNanos(), TimeUnit.NANOSECONDS));
             } catch (StatusRuntimeException refused) {
-                if (!isRetryable(refused) || System.nanoTime() + RETRY_DELAY.toNanos() > deadline) {
+                if (!isRetryable(refused) || deadline.remaining().compareTo(RETRY_DELAY) < 0) {
                     throw refusal.apply(refused);
                 }
                 TimeUnit.NANOSECONDS.sleep(RETRY_DELAY.toNanos());

@@ -6,6 +6,7 @@ import io.stackctl.node.docker.network.BackingNetwork;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
+import io.stackctl.wire.retry.Deadline;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -165,14 +166,14 @@ final class ContainerCalls implements SwarmEndpoints.Group {
                     "Could not attach to network " + reference + ": rpc error: code = PermissionDenied desc = network "
                             + reference + " not manually attachable");
         }
-        long deadline = System.nanoTime() + ApiLimits.NETWORK_WAIT.toNanos();
+        var deadline = Deadline.after(ApiLimits.NETWORK_WAIT);
         try {
             while (true) {
                 var backing = networks.backing(network.get().id());
                 if (backing.isPresent()) {
                     return backing;
                 }
-                if (System.nanoTime() - deadline >= 0) {
+                if (deadline.hasExpired()) {
                     throw new ApiException(
                             503,
                             "network " + network.get().name()

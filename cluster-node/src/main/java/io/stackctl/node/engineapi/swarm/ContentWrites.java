@@ -12,6 +12,7 @@ import io.stackctl.plan.ObjectKind;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -135,14 +136,14 @@ final class ContentWrites implements SwarmEndpoints.Group {
             return Bodies.empty(204);
         }
         var content = reads(kind).find(nameOrId);
-        long deadline = System.nanoTime() + TASK_STOP_TIMEOUT.toNanos();
+        var deadline = Deadline.after(TASK_STOP_TIMEOUT);
         while (true) {
             try {
                 changes.removeContent(kind, content.id(), StackLabel.of(content.labels()));
                 return Bodies.empty(204);
             } catch (ApiException refused) {
                 var state = cluster.state();
-                if (!areAllUsersRemoving(state, kind, content.name()) || System.nanoTime() > deadline) {
+                if (!areAllUsersRemoving(state, kind, content.name()) || deadline.hasExpired()) {
                     throw refused;
                 }
                 var _ = cluster.awaitAfter(state, TASK_STOP_TIMEOUT);

@@ -10,6 +10,7 @@ import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.BlobChunk;
 import io.stackctl.wire.proto.ImageReplicasGrpc;
 import io.stackctl.wire.proto.ReadBlobRequest;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,11 +52,11 @@ final class BlobFetcher implements AutoCloseable {
      * them.
      */
     Optional<String> fetchAll(List<String> digests, Duration wait) throws InterruptedException {
-        long deadline = System.nanoTime() + wait.toNanos();
+        var deadline = Deadline.after(wait);
         var refusal = Optional.<String>empty();
         for (var copy : start(digests)) {
             try {
-                var result = copy.getValue().get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+                var result = copy.getValue().get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
                 refusal = refusal.or(() -> result);
                 forget(copy);
             } catch (TimeoutException _) {

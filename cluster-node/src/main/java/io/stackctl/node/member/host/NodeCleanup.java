@@ -2,6 +2,7 @@ package io.stackctl.node.member.host;
 
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +29,8 @@ public final class NodeCleanup {
         if (!engineResponds()) {
             return;
         }
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!isDone() && System.nanoTime() - deadline < 0) {
+        var deadline = Deadline.after(timeout);
+        while (!isDone() && !deadline.hasExpired()) {
             TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
         }
     }

@@ -10,6 +10,7 @@ import io.stackctl.wire.proto.NodePathMessage;
 import io.stackctl.wire.proto.ProbeNodesReply;
 import io.stackctl.wire.proto.ProbeOwnPathsRequest;
 import io.stackctl.wire.proto.ProbedNodeMessage;
+import io.stackctl.wire.retry.Deadline;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -37,9 +38,9 @@ public final class JoinConnectivityCheck {
         if (!awaitOtherNodes()) {
             return Optional.empty();
         }
-        long deadline = System.nanoTime() + MemberLimits.CONNECTIVITY_TIMEOUT.toNanos();
+        var deadline = Deadline.after(MemberLimits.CONNECTIVITY_TIMEOUT);
         var warning = Optional.<String>empty();
-        while (System.nanoTime() - deadline < 0) {
+        while (!deadline.hasExpired()) {
             var reply = requestProbe();
             if (reply.isPresent()) {
                 warning = warningFor(reply.get());
@@ -54,9 +55,9 @@ public final class JoinConnectivityCheck {
 
     /** Returns whether there are other nodes to reach, or false if the managers do not send that in time. */
     private boolean awaitOtherNodes() throws InterruptedException {
-        long deadline = System.nanoTime() + MemberLimits.FIRST_STATE_TIMEOUT.toNanos();
+        var deadline = Deadline.after(MemberLimits.FIRST_STATE_TIMEOUT);
         var othersExist = hasOtherNodes.get();
-        while (othersExist.isEmpty() && System.nanoTime() - deadline < 0) {
+        while (othersExist.isEmpty() && !deadline.hasExpired()) {
             TimeUnit.NANOSECONDS.sleep(MemberLimits.CONNECTIVITY_CHECK_INTERVAL.toNanos());
             othersExist = hasOtherNodes.get();
         }

@@ -12,6 +12,7 @@ import io.grpc.Status;
 import io.stackctl.wire.proto.RaftGrpc;
 import io.stackctl.wire.proto.RaftReply;
 import io.stackctl.wire.proto.RaftRequest;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +37,7 @@ final class AppendStream {
     /** Receives the reply or the failure. Must not block. */
     interface ReplyCallback extends BiConsumer<Message, Throwable> {}
 
-    /** {@code sentAt} is a {@link System#nanoTime} value. */
-    private record Pending(ReplyCallback waiter, int bytes, long sentAt, Duration timeout) {
-        boolean isOverdue(long now) {
-            return now - sentAt >= timeout.toNanos();
-        }
-    }
+    private record Pending(ReplyCallback waiter, int bytes, Duration timeout, Deadline deadline) {}
 
     private final ClientCall<RaftRequest, RaftReply> call;
     private final ScheduledFuture<?> deadlineChecks;
@@ -76,7 +72,8 @@ final class AppendStream {
         }
         long sequence = ++lastSequence;
         int bytes = request.getBody().size();
-        pending.put(sequence, new Pending(waiter, bytes, System.nanoTime(), timeout.plus(transferTime(bytes))));
+        Duration limit = timeout.plus(transferTime(bytes));
+        pending.put(sequence, new Pending(waiter, bytes, limit, Deadline.after(limit)));
         throttle.sent(bytes);
         try {
             call.sendMessage(request.setSequence(sequence).build());
@@ -112,9 +109,8 @@ final class AppendStream {
     }
 
     private synchronized Optional<Pending> firstOverdue() {
-        long now = System.nanoTime();
         return pending.values().stream()
-                .filter(request -> request.isOverdue(now))
+                .filter(request -> request.deadline().hasExpired())
                 .findFirst();
     }
 

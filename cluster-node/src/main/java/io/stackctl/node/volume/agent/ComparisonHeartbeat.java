@@ -4,6 +4,7 @@ import io.stackctl.node.agent.link.ManagerLink.CommandStream;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.volume.files.ComparisonProgress;
 import io.stackctl.wire.proto.ExecOutput;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -15,7 +16,7 @@ final class ComparisonHeartbeat implements ComparisonProgress {
 
     private final CommandStream stream;
     private final Supplier<ExecOutput.Builder> message;
-    private long sentAt = System.nanoTime();
+    private Deadline nextHeartbeat = Deadline.after(INTERVAL);
 
     ComparisonHeartbeat(CommandStream stream, Supplier<ExecOutput.Builder> message) {
         this.stream = stream;
@@ -24,7 +25,7 @@ final class ComparisonHeartbeat implements ComparisonProgress {
 
     @Override
     public void advanced() throws IOException {
-        if (System.nanoTime() - sentAt < INTERVAL.toNanos()) {
+        if (!nextHeartbeat.hasExpired()) {
             return;
         }
         try {
@@ -37,6 +38,6 @@ final class ComparisonHeartbeat implements ComparisonProgress {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         }
-        sentAt = System.nanoTime();
+        nextHeartbeat = Deadline.after(INTERVAL);
     }
 }

@@ -20,6 +20,7 @@ import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.VolumeQuery;
 import io.stackctl.wire.proto.VolumeRead;
 import io.stackctl.wire.proto.VolumeWrite;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
     private static final Duration SIZE_TIMEOUT = Duration.ofSeconds(8);
 
     void list(VolumeQuery query) throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
-        long deadline = System.nanoTime() + SIZE_TIMEOUT.toNanos();
+        var deadline = Deadline.after(SIZE_TIMEOUT);
         var volumes = new ArrayList<>(engine.list());
         for (var name : query.getNamesList()) {
             if (query.getDiscover() && AnonymousVolumes.isEngineName(name)) {
@@ -71,7 +72,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
             if (query.getSizes()) {
                 try {
                     VolumeDirectory.of(volume)
-                            .usage(Duration.ofNanos(deadline - System.nanoTime()))
+                            .usage(deadline.remaining())
                             .ifPresent(usage -> message.setSize(usage.bytes())
                                     .setLastWriteSeconds(usage.lastWrite().getEpochSecond()));
                 } catch (IOException _) {

@@ -12,6 +12,7 @@ import io.stackctl.node.volume.sync.UnusableCopy;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;
 import io.stackctl.wire.proto.VolumeCommand;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -211,13 +211,8 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
     private void withVolumeLock(String volume, Change change)
             throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
         synchronized (lockedVolumes) {
-            long deadline = System.nanoTime() + CLEANUP_TIMEOUT.toNanos();
-            while (!lockedVolumes.add(volume)) {
-                long remaining = deadline - System.nanoTime();
-                if (remaining <= 0) {
-                    throw new IOException("an earlier operation on volume " + volume + " is still running; try again");
-                }
-                TimeUnit.NANOSECONDS.timedWait(lockedVolumes, remaining);
+            if (!Deadline.after(CLEANUP_TIMEOUT).await(lockedVolumes, () -> lockedVolumes.add(volume))) {
+                throw new IOException("an earlier operation on volume " + volume + " is still running; try again");
             }
         }
         try {

@@ -1,6 +1,7 @@
 package io.stackctl.node.volume.files;
 
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -81,9 +82,9 @@ public final class SupervisedWork {
 
     /** Returns a check that fails once the timeout has elapsed. */
     public static Check deadline(Duration timeout, String message) {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         return () -> {
-            if (System.nanoTime() - deadline > 0) {
+            if (deadline.hasExpired()) {
                 throw new IOException(message);
             }
         };

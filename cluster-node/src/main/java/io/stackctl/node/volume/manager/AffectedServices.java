@@ -19,6 +19,7 @@ import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -91,13 +92,13 @@ final class AffectedServices {
             return;
         }
         client.reportStep("Starting " + String.join(", ", servicesToRestart));
-        long startNanos = System.nanoTime();
+        var deadline = Deadline.after(VolumeLimits.START_TIMEOUT);
         Instant start = publisher.state().at();
         var watch = new StartWatch(start, VolumeLimits.MAX_MONITOR);
         var pending = new TreeSet<>(servicesToRestart);
         while (true) {
             ClusterState state = publisher.state();
-            Instant now = start.plusNanos(System.nanoTime() - startNanos);
+            Instant now = start.plus(deadline.elapsed());
             var unsettled = new TreeSet<String>();
             for (Service service : state.services()) {
                 if (pending.contains(service.name()) && !hasSettled(state, service, watch, start, now)) {
@@ -108,9 +109,7 @@ final class AffectedServices {
                 return;
             }
             pending = unsettled;
-            client.sleepOrTimeOut(
-                    startNanos + VolumeLimits.START_TIMEOUT.toNanos(),
-                    failure(pending.first(), "it did not start and stay up in time"));
+            client.sleepOrTimeOut(deadline, failure(pending.first(), "it did not start and stay up in time"));
         }
     }
 

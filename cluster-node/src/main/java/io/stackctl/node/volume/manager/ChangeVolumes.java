@@ -13,6 +13,7 @@ import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.plan.Planned;
 import io.stackctl.volume.VolumeOperations;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +36,11 @@ public record ChangeVolumes(
     /** Also waits until the published state includes the changes, for a caller that reads it next. */
     void applyAndAwait(ControlLoop loop, Publisher publisher) throws StatusException, InterruptedException {
         Revision revision = apply(loop);
-        long deadline = System.nanoTime() + VolumeLimits.NODE_TIMEOUT.toNanos();
+        var deadline = Deadline.after(VolumeLimits.NODE_TIMEOUT);
         for (Revision seen = publisher.state().revision();
                 seen.compareTo(revision) < 0;
                 seen = publisher.state().revision()) {
-            if (System.nanoTime() - deadline > 0) {
+            if (deadline.hasExpired()) {
                 throw Refusals.refused("the cluster did not respond in time");
             }
             var _ = publisher.awaitAfter(seen, VolumeLimits.POLL_INTERVAL);

@@ -6,6 +6,7 @@ import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.wire.proto.RestorePlanMessage;
 import io.stackctl.wire.proto.VolumeBytesCopied;
 import io.stackctl.wire.proto.VolumeProgress;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Optional;
 /** Reports a transfer's progress to its client. {@link #check} aborts the transfer when the client has disconnected. */
 public final class ClientProgress implements AbortCheck {
     private final Optional<Outbox<VolumeProgress>> client;
-    private long lastReportNanos = System.nanoTime();
+    private Deadline nextReport = Deadline.after(VolumeLimits.PROGRESS_INTERVAL);
     private final List<String> deferredSteps = new ArrayList<>();
     private volatile boolean background;
 
@@ -85,8 +86,8 @@ public final class ClientProgress implements AbortCheck {
         if (client.isEmpty()) {
             return;
         }
-        if (!background && System.nanoTime() - lastReportNanos >= VolumeLimits.PROGRESS_INTERVAL.toNanos()) {
-            lastReportNanos = System.nanoTime();
+        if (!background && nextReport.hasExpired()) {
+            nextReport = Deadline.after(VolumeLimits.PROGRESS_INTERVAL);
             var copied = VolumeBytesCopied.newBuilder().setBytes(bytes).setExpected(expected);
             var _ = client.get()
                     .send(VolumeProgress.newBuilder().setCopied(copied).build(), Duration.ZERO);

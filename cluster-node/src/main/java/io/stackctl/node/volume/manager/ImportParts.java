@@ -4,6 +4,7 @@ import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.wire.proto.ImportVolumePart;
+import io.stackctl.wire.retry.Deadline;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,7 @@ final class ImportParts implements StreamObserver<ImportVolumePart> {
     }
 
     ImportVolumePart next(AbortCheck abortCheck) throws StatusException, InterruptedException {
-        long deadline = System.nanoTime() + VolumeLimits.CLIENT_STALL_TIMEOUT.toNanos();
+        var deadline = Deadline.after(VolumeLimits.CLIENT_STALL_TIMEOUT);
         while (true) {
             abortCheck.check();
             boolean hadEnded = ended;
@@ -37,7 +38,7 @@ final class ImportParts implements StreamObserver<ImportVolumePart> {
                 call.request(1);
                 return part;
             }
-            if (hadEnded || System.nanoTime() - deadline > 0) {
+            if (hadEnded || deadline.hasExpired()) {
                 throw ClientProgress.disconnected();
             }
         }

@@ -12,6 +12,7 @@ import io.stackctl.standby.StandbyStatus;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.PromoteVolumeRequest;
+import io.stackctl.wire.retry.Deadline;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
@@ -88,7 +89,7 @@ record ManualPromotion(Publisher publisher, ControlLoop loop, ClientProgress cli
 
     private void awaitEnd(String name) throws StatusException, InterruptedException {
         String continues = "the promotion continues; see `stackctl volume inspect " + name + "`";
-        long deadline = System.nanoTime() + VolumeLimits.STOP_TIMEOUT.toNanos();
+        var deadline = Deadline.after(VolumeLimits.STOP_TIMEOUT);
         while (publisher
                 .state()
                 .volumes()

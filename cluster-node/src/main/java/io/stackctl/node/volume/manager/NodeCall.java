@@ -6,6 +6,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.stackctl.node.control.session.NodeCallback;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -38,7 +39,7 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
     }
 
     private void awaitReady(Duration timeout) throws StatusException, InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         while (!pollReady()) {
             check(deadline);
         }
@@ -83,7 +84,7 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
 
     /** The next message; empty when the node has completed the command. Throws if the node refuses. */
     public Optional<ExecOutput> receive() throws StatusException, InterruptedException {
-        long deadline = System.nanoTime() + VolumeLimits.NODE_STALL_TIMEOUT.toNanos();
+        var deadline = Deadline.after(VolumeLimits.NODE_STALL_TIMEOUT);
         abortCheck.check();
         while (true) {
             boolean hadEnded = ended;
@@ -118,9 +119,9 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
         }
     }
 
-    private void check(long deadline) throws StatusException, InterruptedException {
+    private void check(Deadline deadline) throws StatusException, InterruptedException {
         abortCheck.check();
-        if (System.nanoTime() - deadline > 0) {
+        if (deadline.hasExpired()) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("node " + hostname + " did not respond")
                     .asException();

@@ -10,6 +10,7 @@ import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeOperations.Outcome;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ final class TransferLease implements AbortCheck, AutoCloseable {
         if (!services.isEmpty()) {
             client.reportStep("Stopping " + String.join(", ", services));
         }
-        long deadline = System.nanoTime() + VolumeLimits.STOP_TIMEOUT.toNanos();
+        var deadline = Deadline.after(VolumeLimits.STOP_TIMEOUT);
         while (!VolumeOperations.stopping(publisher.state(), id).isEmpty()) {
             sleepOrTimeOut(deadline, "the tasks of " + String.join(", ", services) + " did not stop in time");
         }

@@ -19,6 +19,7 @@ import io.stackctl.wire.proto.SyncCommand;
 import io.stackctl.wire.proto.VolumeCommand;
 import io.stackctl.wire.proto.VolumePeer;
 import io.stackctl.wire.proto.VolumeQuery;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,9 +116,9 @@ public final class VolumeNodes {
     /** Waits for the node's session: a node that is up connects to a new leader within seconds. */
     private AgentSession session(NodeId node, String hostname, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
-        long deadline = System.nanoTime() + VolumeLimits.NODE_TIMEOUT.toNanos();
+        var deadline = Deadline.after(VolumeLimits.NODE_TIMEOUT);
         var session = agents.session(node);
-        while (session.isEmpty() && isUp(node) && System.nanoTime() - deadline < 0) {
+        while (session.isEmpty() && isUp(node) && !deadline.hasExpired()) {
             abortCheck.check();
             TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL_INTERVAL.toNanos());
             session = agents.session(node);
@@ -252,7 +253,7 @@ public final class VolumeNodes {
 
     QueryResults queryAllNodes(VolumeQuery query, Duration timeout) {
         var results = new QueryResults(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(timeout);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             publisher
                     .state()
@@ -263,15 +264,15 @@ public final class VolumeNodes {
         return results;
     }
 
-    private void query(NodeId node, VolumeQuery query, long deadline, QueryResults results) {
+    private void query(NodeId node, VolumeQuery query, Deadline deadline, QueryResults results) {
         var timeoutMessage = "node " + VolumeReasons.name(publisher.state(), node) + " did not respond in time";
         try {
-            if (!queries.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            if (!queries.tryAcquire(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
                 throw Refusals.refused(timeoutMessage);
             }
             try {
                 results.volumes().put(node, list(node, query, () -> {
-                    if (System.nanoTime() - deadline > 0) {
+                    if (deadline.hasExpired()) {
                         throw Refusals.refused(timeoutMessage);
                     }
                 }));

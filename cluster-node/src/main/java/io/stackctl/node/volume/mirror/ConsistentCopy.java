@@ -6,6 +6,7 @@ import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.mirror.MirrorPass.Mode;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -156,17 +157,16 @@ public record ConsistentCopy(
 
     private Attempt attempt(Mode mode, Duration expected, boolean last)
             throws IOException, RuntimeFailure, InterruptedException {
-        long startedAt = System.nanoTime();
-        long refreshAt = startedAt + MIN_REFRESH_INTERVAL.toNanos();
+        var probeWait = Deadline.after(MAX_PROBE_WAIT);
+        var refreshAt = Deadline.after(MIN_REFRESH_INTERVAL);
         try {
             while (true) {
-                boolean overdue = elapsedSince(startedAt).compareTo(MAX_PROBE_WAIT) > 0;
-                Optional<Attempt> attempt = attemptNow(mode, expected, overdue);
+                Optional<Attempt> attempt = attemptNow(mode, expected, probeWait.hasExpired());
                 if (attempt.isPresent()) {
                     return attempt.get();
                 }
                 TimeUnit.NANOSECONDS.sleep(PROBE_POLL_INTERVAL.toNanos());
-                if (System.nanoTime() - refreshAt > 0) {
+                if (refreshAt.hasExpired()) {
                     refreshAt = refreshMirrors();
                 }
             }
@@ -186,11 +186,11 @@ public record ConsistentCopy(
      * Copies what was written during the wait for a probe, which would otherwise prolong the pause. Returns when to do so
      * again, leaving at least half of the time to look for a gap between probes.
      */
-    private long refreshMirrors() throws IOException, InterruptedException {
+    private Deadline refreshMirrors() throws IOException, InterruptedException {
         long startedAt = System.nanoTime();
         approximate();
-        long now = System.nanoTime();
-        return now + Math.max(now - startedAt, MIN_REFRESH_INTERVAL.toNanos());
+        return Deadline.after(
+                Duration.ofNanos(Math.max(System.nanoTime() - startedAt, MIN_REFRESH_INTERVAL.toNanos())));
     }
 
     /** Empty if a health probe has to run first. The lock is free meanwhile, so that other copies do not wait. */
@@ -202,34 +202,34 @@ public record ConsistentCopy(
             if (writers.isEmpty()) {
                 return Optional.of(new Attempt(completeMirrors(mode, writers), Duration.ZERO, false));
             }
-            long startedAt = System.nanoTime();
+            var pauseLimit = Deadline.after(maxPause);
             Optional<ContainerRuntime.Pause> pause = overdue
                     ? Optional.of(runtime.pause(writers, maxPause))
                     : runtime.tryPause(writers, expected, maxPause);
             return pause.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(copyAndResume(mode, writers, pause.get(), startedAt));
+                    : Optional.of(copyAndResume(mode, writers, pause.get(), pauseLimit));
         } finally {
             pauseLock.unlock();
         }
     }
 
-    private Attempt copyAndResume(Mode mode, List<String> writers, ContainerRuntime.Pause pause, long startedAt)
+    private Attempt copyAndResume(Mode mode, List<String> writers, ContainerRuntime.Pause pause, Deadline pauseLimit)
             throws IOException, InterruptedException {
         Optional<Instant> instant;
         try (pause) {
-            requireTimeLeft(pause, startedAt);
+            requireTimeLeft(pause, pauseLimit);
             instant = SupervisedWork.call(
-                    () -> completeMirrors(mode, writers), () -> requireTimeLeft(pause, startedAt), pause::close);
+                    () -> completeMirrors(mode, writers), () -> requireTimeLeft(pause, pauseLimit), pause::close);
         } catch (PauseExpired _) {
             instant = Optional.empty();
         }
-        Duration length = elapsedSince(startedAt);
+        Duration length = pauseLimit.elapsed();
         return new Attempt(instant, length, instant.isEmpty() && length.compareTo(maxPause) > 0);
     }
 
-    private void requireTimeLeft(ContainerRuntime.Pause pause, long pausedAt) throws PauseExpired {
-        if (pause.hasExpired() || elapsedSince(pausedAt).compareTo(maxPause) > 0) {
+    private void requireTimeLeft(ContainerRuntime.Pause pause, Deadline pauseLimit) throws PauseExpired {
+        if (pause.hasExpired() || pauseLimit.hasExpired()) {
             throw new PauseExpired();
         }
     }
@@ -286,9 +286,5 @@ public record ConsistentCopy(
             }
         }
         return List.copyOf(writers);
-    }
-
-    private static Duration elapsedSince(long nanos) {
-        return Duration.ofNanos(System.nanoTime() - nanos);
     }
 }

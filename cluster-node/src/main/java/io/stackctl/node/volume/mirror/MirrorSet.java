@@ -1,10 +1,10 @@
 package io.stackctl.node.volume.mirror;
 
 import io.stackctl.node.agent.volume.VolumeDirectory;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** The mirrors of the volumes that are saved together, in one directory. */
@@ -13,8 +13,8 @@ public final class MirrorSet implements AutoCloseable {
     private final Map<String, Path> sources;
     private final Map<String, Mirror> mirrors = new TreeMap<>();
     private long diskBytes;
-    private long usedAtNanos;
-    private OptionalLong syncedAtNanos = OptionalLong.empty();
+    private Deadline idleDeadline = Deadline.expired();
+    private Deadline syncPriority = Deadline.expired();
 
     /** Takes ownership of {@code scratch}. */
     MirrorSet(Scratch scratch, Map<String, Path> sources) throws IOException {
@@ -65,13 +65,11 @@ public final class MirrorSet implements AutoCloseable {
     }
 
     public void markSynced() {
-        syncedAtNanos = OptionalLong.of(System.nanoTime());
+        syncPriority = Deadline.after(MirrorLimits.SYNC_PRIORITY_TIME);
     }
 
     MirrorCache.Use use() {
-        boolean synced = syncedAtNanos.isPresent()
-                && System.nanoTime() - syncedAtNanos.getAsLong() < MirrorLimits.SYNC_PRIORITY_TIME.toNanos();
-        return synced ? MirrorCache.Use.SYNC : MirrorCache.Use.BACKUP;
+        return syncPriority.hasExpired() ? MirrorCache.Use.BACKUP : MirrorCache.Use.SYNC;
     }
 
     long diskBytes() {
@@ -88,7 +86,7 @@ public final class MirrorSet implements AutoCloseable {
                 : summaries.values().stream()
                         .mapToLong(MirrorSummary::diskBytes)
                         .sum();
-        usedAtNanos = System.nanoTime();
+        idleDeadline = Deadline.after(MirrorLimits.MAX_MIRROR_IDLE_TIME);
         return summaries;
     }
 
@@ -107,8 +105,7 @@ public final class MirrorSet implements AutoCloseable {
 
     /** Whether a volume was removed or replaced, or is no longer backed up. */
     boolean isObsolete() {
-        return System.nanoTime() - usedAtNanos > MirrorLimits.MAX_MIRROR_IDLE_TIME.toNanos()
-                || mirrors.values().stream().anyMatch(Mirror::isSourceGone);
+        return idleDeadline.hasExpired() || mirrors.values().stream().anyMatch(Mirror::isSourceGone);
     }
 
     @Override

@@ -42,6 +42,11 @@ public final class Deadline {
         return Duration.ofNanos(remainingNanos());
     }
 
+    /** Returns the time left, or empty if this deadline never expires. */
+    public Optional<Duration> remainingIfLimited() {
+        return timeoutNanos == Long.MAX_VALUE ? Optional.empty() : Optional.of(remaining());
+    }
+
     public long remainingNanos() {
         return Math.max(0, timeoutNanos - (System.nanoTime() - startedAt));
     }

@@ -1,5 +1,6 @@
 package io.stackctl.wire.web;
 
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -70,7 +71,7 @@ public final class WebClient {
     /** Returns the body of a response with status 200, and retries failures that may be temporary. A request with a bearer token follows no redirect. */
     public String get(URI url, Optional<String> bearer) throws IOException {
         var proxy = HttpsProxy.of(environment, url);
-        long deadline = System.nanoTime() + retryFor.toNanos();
+        var deadline = Deadline.after(retryFor);
         long pause = INITIAL_RETRY_DELAY.toNanos();
         for (int attempts = 1; ; attempts++, pause *= 2) {
             switch (attempt(open(url, bearer, proxy))) {
@@ -78,7 +79,7 @@ public final class WebClient {
                     return body;
                 }
                 case Failed(var reason, var temporary) -> {
-                    if (!temporary || deadline - System.nanoTime() < pause) {
+                    if (!temporary || deadline.remainingNanos() < pause) {
                         throw new IOException(url.getHost()
                                 + proxy.map(used -> " through the proxy " + used.endpoint())
                                         .orElse("")

@@ -21,7 +21,7 @@ class DeadlineTest {
                         Deadline.after(Duration.ofSeconds(Long.MIN_VALUE))))
                 .allSatisfy(deadline -> {
                     assertThat(deadline.hasExpired()).isTrue();
-                    assertThat(deadline.remaining()).isZero();
+                    assertThat(deadline.remainingIfLimited()).contains(Duration.ZERO);
                     assertThat(deadline.atMost(MINUTE)).isZero();
                 });
     }
@@ -33,6 +33,7 @@ class DeadlineTest {
                     assertThat(deadline.hasExpired()).isFalse();
                     assertThat(deadline.remaining()).isGreaterThan(Duration.ofDays(100_000));
                     assertThat(deadline.atMost(MINUTE)).isEqualTo(MINUTE);
+                    assertThat(deadline.remainingIfLimited()).isEmpty();
                 });
     }
 

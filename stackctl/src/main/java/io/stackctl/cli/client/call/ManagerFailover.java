@@ -2,6 +2,7 @@ package io.stackctl.cli.client.call;
 
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.Limits;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,9 +73,9 @@ public final class ManagerFailover {
         } finally {
             threads.forEach(Thread::interrupt);
             // Let the attempts stop their ssh processes. A DNS lookup cannot be interrupted, hence the limit.
-            long deadline = System.nanoTime() + Limits.FAILOVER_DELAY.toNanos();
+            var deadline = Deadline.after(Limits.FAILOVER_DELAY);
             for (var thread : threads) {
-                TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+                TimeUnit.NANOSECONDS.timedJoin(thread, deadline.remainingNanos());
             }
         }
     }

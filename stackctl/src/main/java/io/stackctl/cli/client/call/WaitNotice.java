@@ -17,6 +17,7 @@ import io.stackctl.wire.proto.DiagnoseReply;
 import io.stackctl.wire.proto.DiagnoseRequest;
 import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.OtherManagerMessage;
+import io.stackctl.wire.retry.Deadline;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -93,14 +94,14 @@ public final class WaitNotice implements ClientInterceptor {
     }
 
     private void watch() {
-        long startNanos = System.nanoTime();
+        var noticeAt = Deadline.after(Limits.WAIT_BEFORE_NOTICE);
         try {
             // Poll less and less often, because the logs of a quiet service may be followed for days.
             for (var pause = Limits.WAIT_BEFORE_DIAGNOSIS; true; pause = pause.multipliedBy(2)) {
                 TimeUnit.NANOSECONDS.sleep(pause.toNanos());
                 var problem = problem();
                 if (problem.isPresent()) {
-                    TimeUnit.NANOSECONDS.sleep(Limits.WAIT_BEFORE_NOTICE.toNanos() - (System.nanoTime() - startNanos));
+                    TimeUnit.NANOSECONDS.sleep(noticeAt.remainingNanos());
                     notices.accept(problem.get());
                     return;
                 }

@@ -9,6 +9,7 @@ import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Stack;
 import io.stackctl.problem.Problem;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -106,7 +107,8 @@ final class ClusterWatch implements AutoCloseable {
             while (true) {
                 awaitSubscriber();
                 newRevisions.drainPermits();
-                long requestedAt = System.nanoTime();
+                var earliestFetch = Deadline.after(Limits.MIN_FETCH_INTERVAL);
+                var nextRefresh = Deadline.after(Limits.REFRESH_INTERVAL);
                 var startedAt = clock.instant();
                 try {
                     Optional<Revision> current = currentRevision();
@@ -122,8 +124,8 @@ final class ClusterWatch implements AutoCloseable {
                     age = age.withFailure(failure);
                 }
                 publish(json, age);
-                if (newRevisions.tryAcquire(nanosLeft(Limits.REFRESH_INTERVAL, requestedAt), TimeUnit.NANOSECONDS)) {
-                    TimeUnit.NANOSECONDS.sleep(nanosLeft(Limits.MIN_FETCH_INTERVAL, requestedAt));
+                if (newRevisions.tryAcquire(nextRefresh.remainingNanos(), TimeUnit.NANOSECONDS)) {
+                    TimeUnit.NANOSECONDS.sleep(earliestFetch.remainingNanos());
                 }
             }
         } catch (InterruptedException _) {
@@ -137,11 +139,11 @@ final class ClusterWatch implements AutoCloseable {
         try {
             while (true) {
                 awaitSubscriber();
-                long requestedAt = System.nanoTime();
+                var earliestFetch = Deadline.after(Limits.MIN_FETCH_INTERVAL);
                 try {
                     known = client.revisions().await(known);
                     newRevisions.release();
-                    TimeUnit.NANOSECONDS.sleep(nanosLeft(Limits.MIN_FETCH_INTERVAL, requestedAt));
+                    TimeUnit.NANOSECONDS.sleep(earliestFetch.remainingNanos());
                 } catch (ClusterException _) {
                     // The next refresh reports the failure.
                     TimeUnit.NANOSECONDS.sleep(Limits.RETRY_DELAY.toNanos());
@@ -150,10 +152,6 @@ final class ClusterWatch implements AutoCloseable {
         } catch (InterruptedException _) {
             // The dashboard is shutting down.
         }
-    }
-
-    private static long nanosLeft(Duration interval, long startNanos) {
-        return interval.toNanos() - (System.nanoTime() - startNanos);
     }
 
     private void fetch() throws ClusterException, InterruptedException {

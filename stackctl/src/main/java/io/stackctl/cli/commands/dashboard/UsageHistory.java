@@ -6,6 +6,7 @@ import io.stackctl.cli.usage.UsageSamples;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.inspect.Fields;
 import io.stackctl.template.Value;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -33,7 +34,7 @@ final class UsageHistory implements AutoCloseable {
     private final Deque<Sample> history = new ArrayDeque<>();
     private final Map<NodeId, String> nodeErrors = new HashMap<>();
     private Optional<Thread> sampler = Optional.empty();
-    private long lastQuery;
+    private Deadline idleDeadline = Deadline.expired();
     private boolean closed;
 
     private record UsageTotal(double cpus, long memory) {
@@ -58,7 +59,7 @@ final class UsageHistory implements AutoCloseable {
 
     /** Returns the current usage by key, the history of one key, and the nodes that report nothing, with the reason. */
     synchronized Value query(String key) {
-        lastQuery = System.nanoTime();
+        idleDeadline = Deadline.after(Limits.USAGE_WINDOW);
         if (sampler.isEmpty() && !closed) {
             sampler = Optional.of(Thread.ofVirtual().name("usage").start(this::run));
         }
@@ -109,7 +110,7 @@ final class UsageHistory implements AutoCloseable {
     }
 
     private synchronized boolean continueSampling() {
-        if (System.nanoTime() - lastQuery < Limits.USAGE_WINDOW.toNanos()) {
+        if (!idleDeadline.hasExpired()) {
             return true;
         }
         sampler = Optional.empty();

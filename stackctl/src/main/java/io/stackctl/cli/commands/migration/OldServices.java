@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.migration;
 
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,14 +50,13 @@ final class OldServices {
                 var _ = docker.bytes(command);
             }
         }
-        long started = System.nanoTime();
+        var deadline = Deadline.after(timeout);
         while (true) {
             var running = runningTasks();
             if (running.isEmpty()) {
                 return;
             }
-            if (timeout.isPresent()
-                    && System.nanoTime() - started > timeout.get().toNanos()) {
+            if (timeout.isPresent() && deadline.hasExpired()) {
                 throw CommandException.error("the old swarm is still running " + String.join(", ", running) + " after "
                         + timeout.get().toSeconds() + " s");
             }

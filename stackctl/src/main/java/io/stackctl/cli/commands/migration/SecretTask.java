@@ -2,6 +2,7 @@ package io.stackctl.cli.commands.migration;
 
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Bytes;
+import io.stackctl.wire.retry.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,8 +90,8 @@ final class SecretTask {
     }
 
     private String awaitContainer() throws CommandException, InterruptedException {
-        long deadline = System.nanoTime() + Limits.SECRET_TASK_TIMEOUT.toNanos();
-        while (System.nanoTime() < deadline) {
+        var deadline = Deadline.after(Limits.SECRET_TASK_TIMEOUT);
+        while (!deadline.hasExpired()) {
             for (var id : swarm.docker().lines("service", "ps", "--quiet", "--no-trunc", name)) {
                 var task = swarm.docker().json("inspect", "--type", "task", id).path(0);
                 var status = task.path("Status");

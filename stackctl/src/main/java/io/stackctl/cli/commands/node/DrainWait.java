@@ -12,6 +12,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,13 +26,14 @@ final class DrainWait {
     private final CommandContext context;
     private final ClusterClient client;
     private final Optional<Duration> timeout;
-    private final long started = System.nanoTime();
+    private final Deadline deadline;
 
     /** An empty {@code timeout} waits indefinitely. */
     DrainWait(CommandContext context, ClusterClient client, Optional<Duration> timeout) {
         this.context = context;
         this.client = client;
         this.timeout = timeout;
+        this.deadline = Deadline.after(timeout);
     }
 
     /** {@code name} is the node as the user specified it, and {@code before} has its tasks from before the drain. */
@@ -83,8 +85,7 @@ final class DrainWait {
                 context.printNotice(status);
                 message = status;
             }
-            if (timeout.isPresent()
-                    && System.nanoTime() - started >= timeout.get().toNanos()) {
+            if (timeout.isPresent() && deadline.hasExpired()) {
                 context.printNotice("timeout after " + Durations.brief(timeout.get()) + ": " + status
                         + "; the cluster continues to move the tasks that fit on other nodes. Run `stackctl node ps "
                         + name + "` to see the tasks that remain");

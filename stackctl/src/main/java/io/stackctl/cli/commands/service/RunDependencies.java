@@ -16,6 +16,7 @@ import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.wire.retry.Deadline;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +94,7 @@ final class RunDependencies {
 
     private void await(String name, Condition condition)
             throws CommandException, ClusterException, InterruptedException {
-        long deadline = System.nanoTime() + Limits.WAIT_TIMEOUT.toNanos();
+        var deadline = Deadline.after(Limits.WAIT_TIMEOUT);
         for (boolean first = true; ; first = false) {
             ServiceState state = fetch(name)
                     .orElseThrow(() -> CommandException.error("dependency " + name + " was removed" + REMEDY));
@@ -105,7 +106,7 @@ final class RunDependencies {
             if (first) {
                 context.printNotice("Waiting for " + dependency.describe());
             }
-            if (System.nanoTime() - deadline > 0) {
+            if (deadline.hasExpired()) {
                 throw CommandException.error("timed out waiting for " + dependency.describe() + REMEDY);
             }
             Thread.sleep(Limits.TASK_POLL_INTERVAL);

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.wire.retry.Backoff;
+import io.stackctl.wire.retry.Deadline;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -57,8 +58,8 @@ final class RunWatch {
 
     /** Waits a limited time for the final status, which reaches the managers separately from the stream. */
     Task awaitFinalStatus() throws CommandException, ClusterException, InterruptedException {
-        long deadline = System.nanoTime() + Limits.TASK_STATUS_TIMEOUT.toNanos();
-        return await(_ -> System.nanoTime() - deadline > 0);
+        var deadline = Deadline.after(Limits.TASK_STATUS_TIMEOUT);
+        return await(_ -> deadline.hasExpired());
     }
 
     Optional<Node> node(Task task) {

@@ -6,9 +6,9 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.wait.Countdown;
 import io.stackctl.cli.wait.MovedTasks;
 import io.stackctl.cluster.Task;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +82,7 @@ public final class RebalanceCommand implements Callable<Integer> {
         Set<String> ids = moves.stream().map(Move::task).collect(Collectors.toSet());
         Set<String> slots = moves.stream().map(Move::name).collect(Collectors.toSet());
         Predicate<Task> mustLeave = task -> ids.contains(task.id().value());
-        var countdown = new Countdown(Optional.of(timeout));
+        var deadline = Deadline.after(timeout);
         var current = client.tasks(Optional.empty(), List.of());
         var moved = new MovedTasks(context, current, mustLeave);
         for (var service : current.services()) {
@@ -99,7 +99,7 @@ public final class RebalanceCommand implements Callable<Integer> {
             if (result.isPresent()) {
                 return result.get();
             }
-            if (countdown.hasExpired()) {
+            if (deadline.hasExpired()) {
                 String status = pending.isEmpty()
                         ? "the moved tasks of " + moved.starting() + " have not started and stayed up yet"
                         : pending.size() + " of " + moves.size() + " tasks have not moved yet, including "

@@ -11,10 +11,10 @@ import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.StackView;
-import io.stackctl.cli.wait.Countdown;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Revision;
 import io.stackctl.view.StackPhase;
+import io.stackctl.wire.retry.Deadline;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,14 +23,14 @@ public final class RemovalWait {
     private final CommandContext context;
     private final ClusterClient client;
     private final WaitOptions options;
-    private final Countdown countdown;
+    private final Deadline deadline;
     private List<String> notFound = List.of();
 
     public RemovalWait(CommandContext context, ClusterClient client, WaitOptions options) {
         this.context = context;
         this.client = client;
         this.options = options;
-        this.countdown = new Countdown(options.timeLimit());
+        this.deadline = Deadline.after(options.timeLimit());
     }
 
     /** Reports these stacks as removed only if an earlier removal of them is still in progress. */
@@ -60,13 +60,13 @@ public final class RemovalWait {
         var expected = new Expectation(revision, 0, true, List.of());
         boolean existed = !notFound.contains(stack);
         while (true) {
-            var remaining = countdown.remaining();
-            if (countdown.hasExpired()) {
+            var remaining = deadline.remainingIfLimited();
+            if (deadline.hasExpired()) {
                 context.printNotice("timeout after " + Durations.brief(options.timeout) + ": stack " + stack
                         + " is still being removed; the removal continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
-            Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
+            Optional<StackStatus> status = feed.next(deadline.atMost(printer.interval()));
             if (status.isEmpty()) {
                 printer.tick(context.clock().instant(), remaining);
                 continue;

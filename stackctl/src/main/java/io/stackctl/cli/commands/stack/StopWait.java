@@ -13,9 +13,9 @@ import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.StackView;
 import io.stackctl.cli.wait.Awaited;
-import io.stackctl.cli.wait.Countdown;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Revision;
+import io.stackctl.wire.retry.Deadline;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,13 +26,13 @@ final class StopWait {
     private final CommandContext context;
     private final ClusterClient client;
     private final WaitOptions options;
-    private final Countdown countdown;
+    private final Deadline deadline;
 
     StopWait(CommandContext context, ClusterClient client, WaitOptions options) {
         this.context = context;
         this.client = client;
         this.options = options;
-        this.countdown = new Countdown(options.timeLimit());
+        this.deadline = Deadline.after(options.timeLimit());
     }
 
     ExitCode run(Awaited target, Revision revision) throws ClusterException, InterruptedException {
@@ -49,14 +49,14 @@ final class StopWait {
             throws ClusterException, InterruptedException {
         var expected = new Expectation(revision, 0, true, List.of());
         while (true) {
-            var timeLeft = countdown.remaining();
-            if (countdown.hasExpired()) {
+            var timeLeft = deadline.remainingIfLimited();
+            if (deadline.hasExpired()) {
                 context.printNotice("timeout after " + Durations.brief(options.timeout) + ": tasks of " + target.name()
                         + " are still running; the cluster continues to stop them. Check progress with: "
                         + target.progressCommand());
                 return ExitCode.TIMEOUT;
             }
-            Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
+            Optional<StackStatus> status = feed.next(deadline.atMost(printer.interval()));
             if (status.isEmpty()) {
                 printer.tick(context.clock().instant(), timeLeft);
                 continue;
@@ -74,7 +74,7 @@ final class StopWait {
                     RemainingTasks.of(status.get(), service -> service.service().stopped());
             if (!remaining.anyReachable()) {
                 if (remaining.downNodes().isEmpty()) {
-                    printer.replaceView("stopped in " + Durations.brief(countdown.elapsed()));
+                    printer.replaceView("stopped in " + Durations.brief(deadline.elapsed()));
                 }
                 reportDownNodes(target, remaining);
                 return ExitCode.SUCCESS;

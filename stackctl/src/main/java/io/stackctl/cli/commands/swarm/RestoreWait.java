@@ -11,11 +11,11 @@ import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.framework.Limits;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.ServiceHealth;
-import io.stackctl.cli.wait.Countdown;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.volume.VolumeMount;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,8 +44,8 @@ final class RestoreWait {
     private final Instant takenAt;
     private final List<String> missingVolumes;
     private final Optional<Duration> timeout;
-    private final Countdown staleStatusCountdown = new Countdown(Optional.of(STALE_STATUS_PERIOD));
-    private Countdown countdown;
+    private final Deadline staleStatusDeadline = Deadline.after(STALE_STATUS_PERIOD);
+    private Deadline deadline;
     private Set<String> printed = Set.of();
 
     RestoreWait(
@@ -58,8 +58,8 @@ final class RestoreWait {
         this.takenAt = restored.metadata().takenAt();
         this.missingVolumes = restored.missingVolumes();
         this.timeout = timeout;
-        this.countdown =
-                new Countdown(Optional.of(timeout.orElse(Limits.WAIT_TIMEOUT)).filter(Duration::isPositive));
+        this.deadline =
+                Deadline.after(Optional.of(timeout.orElse(Limits.WAIT_TIMEOUT)).filter(Duration::isPositive));
     }
 
     ExitCode run() throws ClusterException, InterruptedException {
@@ -78,8 +78,8 @@ final class RestoreWait {
                     }
                     printChanges(List.of("waiting for the managers: " + failure.getMessage()));
                 }
-                Thread.sleep(countdown.atMost(POLL_INTERVAL));
-            } while (!countdown.hasExpired());
+                Thread.sleep(deadline.atMost(POLL_INTERVAL));
+            } while (!deadline.hasExpired());
         }
         context.printNotice("timeout after " + Durations.brief(timeout.orElse(Limits.WAIT_TIMEOUT)) + ":\n  "
                 + String.join("\n  ", printed) + "\n" + FOLLOW_HINT);
@@ -92,7 +92,7 @@ final class RestoreWait {
             return pollServices(restores);
         }
         if (timeout.isEmpty() && !restores.stream().allMatch(BackupOverview.Restore::stalled)) {
-            countdown = new Countdown(Optional.of(Limits.WAIT_TIMEOUT));
+            deadline = Deadline.after(Limits.WAIT_TIMEOUT);
         }
         printChanges(summarize(restores));
         return Optional.empty();
@@ -177,7 +177,7 @@ final class RestoreWait {
                 .toList();
         return alive.stream()
                 .allMatch(task -> task.phase() != Phase.RUNNING
-                        || ((staleStatusCountdown.hasExpired()
+                        || ((staleStatusDeadline.hasExpired()
                                         || task.status().at().isAfter(takenAt))
                                 && nodes.stream()
                                         .anyMatch(node -> node.status().state() == Node.State.READY
