@@ -9,69 +9,40 @@ import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.backup.manager.Reservations.LockSet;
-import io.stackctl.node.control.containment.Bug;
-import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.leader.LeaderJobs;
+import io.stackctl.node.control.leader.LeaderTerm;
 import io.stackctl.node.control.loop.Publisher;
-import io.stackctl.node.control.rpc.StreamingCalls;
+import io.stackctl.node.volume.manager.ReservationTable.Reservation;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** On the leader, starts the backups that are due and the restores that are unfinished. */
-final class BackupScheduler implements Runnable {
-    private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
+record BackupScheduler(
+        LeaderJobs background,
+        Publisher publisher,
+        Reservations reservations,
+        BackupRunner runner,
+        CompletedRestores completed,
+        RestoreRetries retries) {
+    private static final int MAX_PAUSE_INTERVALS = 10;
 
-    /** In a large cluster, the poll interval grows to this multiple of the time taken to find the jobs. */
-    private static final int POLL_INTERVAL_FACTOR = 50;
-
-    private final Publisher publisher;
-    private final ControlLoop loop;
-    private final Reservations reservations;
-    private final BackupRunner runner;
-    private final CompletedRestores completed;
-    private final RestoreRetries retries = new RestoreRetries();
-    private long jobSearchNanos;
-    private String lastBug = "";
-
-    BackupScheduler(
-            Publisher publisher,
-            ControlLoop loop,
-            Reservations reservations,
-            BackupRunner runner,
-            CompletedRestores completed) {
-        this.publisher = publisher;
-        this.loop = loop;
-        this.reservations = reservations;
-        this.runner = runner;
-        this.completed = completed;
+    void start() {
+        background.poll(BackupLimits.SCHEDULE_INTERVAL, MAX_PAUSE_INTERVALS, this::startDueWork);
     }
 
-    @Override
-    public void run() {
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-        long poll = BackupLimits.SCHEDULE_INTERVAL.toNanos();
-        try {
-            while (true) {
-                TimeUnit.NANOSECONDS.sleep(Math.clamp(jobSearchNanos * POLL_INTERVAL_FACTOR, poll, 10 * poll));
-                if (loop.isLeader() && publisher.state().settings().format() >= BackupRepository.FORMAT) {
-                    Operation operation = Operation.begin(publisher, loop, Optional.empty());
-                    runCatchingFailures(() -> resumeRestores(operation, threads));
-                    runCatchingFailures(() -> startBackups(operation, threads));
-                }
-            }
-        } catch (InterruptedException _) {
-            threads.shutdownNow();
+    private Duration startDueWork(LeaderTerm term) throws StatusException, InterruptedException {
+        if (publisher.state().settings().format() < BackupRepository.FORMAT) {
+            return Duration.ZERO;
         }
+        Operation operation = Operation.begin(publisher, term, Optional.empty());
+        background.attempt(() -> resumeRestores(operation));
+        return startBackups(operation);
     }
 
-    private void resumeRestores(Operation operation, Executor threads) throws StatusException, InterruptedException {
+    private void resumeRestores(Operation operation) throws StatusException, InterruptedException {
         if (!RestorePlacement.placeUnfinished(operation.state()).isEmpty()) {
             operation.store("choose nodes for restores", RestorePlacement::placeUnfinished);
         }
@@ -83,7 +54,7 @@ final class BackupScheduler implements Runnable {
             }
             String repository = group.getFirst().restore().repository();
             var restore = new RestoreRunner(runner.nodes(), reservations, completed, operation, group);
-            boolean started = tryStart(repository, LockSet.of(group), threads, _ -> restore.resume());
+            boolean started = tryStart(repository, LockSet.of(group), _ -> restore.resume());
             if (started) {
                 retries.recordAttempt(group);
             }
@@ -101,27 +72,29 @@ final class BackupScheduler implements Runnable {
         return RestorePlacement.groups(state, placed);
     }
 
-    private void startBackups(Operation operation, Executor threads) throws StatusException, InterruptedException {
+    /** Returns the time taken to find the jobs. */
+    private Duration startBackups(Operation operation) throws StatusException, InterruptedException {
         ClusterState state = operation.state();
         if (!BackupSchedule.isInUse(state)) {
-            return;
+            return Duration.ZERO;
         }
         long startedAt = System.nanoTime();
         List<BackupJob> jobs = BackupJob.all(state);
         Instant now = Instant.now();
         boolean statusesOutdated = !BackupSchedule.updates(state, jobs, now).isEmpty();
-        jobSearchNanos = System.nanoTime() - startedAt;
+        Duration searchTime = Duration.ofNanos(System.nanoTime() - startedAt);
         if (statusesOutdated) {
             operation.store("schedule backups", latest -> BackupSchedule.updates(latest, BackupJob.all(latest), now));
         }
         for (BackupJob job : BackupSchedule.due(operation.state(), jobs, now)) {
             // A job that cannot start is still due at the next poll.
-            var _ = tryStart(job.repository(), LockSet.of(job), threads, reservation -> {
+            var _ = tryStart(job.repository(), LockSet.of(job), reservation -> {
                 Operation own = operation.fork();
                 own.hold(reservation);
                 runIfStillDue(job, now, own);
             });
         }
+        return searchTime;
     }
 
     /** The job may have completed after the state was read and before its locks were acquired. */
@@ -133,43 +106,23 @@ final class BackupScheduler implements Runnable {
     }
 
     private interface ReservedWork {
-        void run(Reservations.Reservation reservation) throws StatusException, InterruptedException;
+        void run(Reservation<LockSet> reservation) throws StatusException, InterruptedException;
     }
 
     /** Starts the work in the background. Returns false if the repository is at its job limit or a lock is held. */
-    private boolean tryStart(String repository, LockSet locks, Executor threads, ReservedWork work) {
+    private boolean tryStart(String repository, LockSet locks, ReservedWork work) {
         if (reservations.sharedLockCount(repository) >= BackupLimits.MAX_JOBS) {
             return false;
         }
-        Optional<Reservations.Reservation> reservation = reservations.tryReserve(locks);
+        Optional<Reservation<LockSet>> reservation = reservations.tryReserve(locks);
         if (reservation.isEmpty()) {
             return false;
         }
-        threads.execute(() -> {
+        background.start(() -> {
             try (var held = reservation.get()) {
-                runCatchingFailures(() -> work.run(held));
+                work.run(held);
             }
         });
         return true;
-    }
-
-    private void runCatchingFailures(StreamingCalls.Work work) {
-        Bug.catching(() -> {
-                    try {
-                        work.run();
-                    } catch (StatusException _) {
-                        // The failure is recorded in the cluster state, or the next leader repeats the work.
-                    } catch (InterruptedException _) {
-                        Thread.currentThread().interrupt();
-                    }
-                })
-                .ifPresent(this::report);
-    }
-
-    private synchronized void report(Bug bug) {
-        if (!bug.cause().equals(lastBug)) {
-            lastBug = bug.cause();
-            LOG.error("cannot run backups because of an internal error", bug.trace());
-        }
     }
 }

@@ -6,6 +6,7 @@ import io.grpc.stub.StreamObserver;
 import io.stackctl.backup.AbsentVolumes;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.leader.LeaderJobs;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Outbox;
@@ -44,7 +45,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
     private final Publisher publisher;
     private final ControlLoop loop;
     private final BackupRunner runner;
-    private final Thread scheduler;
+    private final LeaderJobs background;
     private final Reservations reservations = new Reservations();
     private final CompletedRestores completed = new CompletedRestores();
     private final StreamingCalls streams = new StreamingCalls(
@@ -55,16 +56,11 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
         this.publisher = publisher;
         this.loop = loop;
         this.runner = new BackupRunner(nodes, new ClusterArchive(self, imageDirectory));
-        this.scheduler = Thread.ofVirtual()
-                .name("backup-scheduler")
-                .unstarted(new BackupScheduler(publisher, loop, reservations, runner, completed));
+        this.background = new LeaderJobs(loop, "run backups");
     }
 
     public void start() {
-        // Schedule no backups in safe mode, in which the leader could not record their results.
-        if (!loop.inSafeMode()) {
-            scheduler.start();
-        }
+        new BackupScheduler(background, publisher, reservations, runner, completed, new RestoreRetries()).start();
     }
 
     @Override
@@ -206,6 +202,6 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
 
     @Override
     public void close() {
-        scheduler.interrupt();
+        background.close();
     }
 }

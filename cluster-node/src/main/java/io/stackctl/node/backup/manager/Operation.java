@@ -6,6 +6,8 @@ import io.stackctl.backup.BackupSchedule;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.node.backup.manager.Reservations.LockSet;
+import io.stackctl.node.control.leader.LeaderTerm;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Replies;
@@ -14,6 +16,7 @@ import io.stackctl.node.volume.manager.ChangeVolumes;
 import io.stackctl.node.volume.manager.ClientProgress;
 import io.stackctl.node.volume.manager.NodeCall;
 import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.node.volume.manager.ReservationTable.Reservation;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.wire.proto.BackupProgress;
 import io.stackctl.wire.proto.BackupResult;
@@ -21,7 +24,6 @@ import io.stackctl.wire.proto.ExecOutput;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -35,37 +37,39 @@ import org.slf4j.LoggerFactory;
  * One backup operation on the leader. It is aborted when its client disconnects, this manager's term as leader ends,
  * or a repository that it has reserved is removed.
  */
-record Operation(
-        Publisher publisher, ControlLoop loop, OptionalLong term, Optional<ClientProgress> client, List<Held> held)
+record Operation(Publisher publisher, LeaderTerm term, Optional<ClientProgress> client, List<Held> held)
         implements AbortCheck {
     private static final Logger LOG = LoggerFactory.getLogger(Operation.class);
 
     /** A reservation, with those of its repositories that existed when it was made. */
-    record Held(Reservations.Reservation reservation, List<String> repositories) {}
+    record Held(Reservation<LockSet> reservation, List<String> repositories) {}
 
     static Operation begin(Publisher publisher, ControlLoop loop, Optional<ClientProgress> client) {
-        return new Operation(publisher, loop, loop.leaderTerm(), client, new CopyOnWriteArrayList<>());
+        return begin(publisher, LeaderTerm.of(loop), client);
+    }
+
+    static Operation begin(Publisher publisher, LeaderTerm term, Optional<ClientProgress> client) {
+        return new Operation(publisher, term, client, new CopyOnWriteArrayList<>());
     }
 
     /** Returns this operation without its client, for steps that must complete even if the client disconnects. */
     Operation withoutClient() {
-        return new Operation(publisher, loop, term, Optional.empty(), held);
+        return new Operation(publisher, term, Optional.empty(), held);
     }
 
     /** Returns an operation for concurrent work, which has its own reservations and reports in the background. */
     Operation fork() {
-        return new Operation(
-                publisher, loop, term, client.map(ClientProgress::inBackground), new CopyOnWriteArrayList<>());
+        return new Operation(publisher, term, client.map(ClientProgress::inBackground), new CopyOnWriteArrayList<>());
     }
 
-    void hold(Reservations.Reservation reservation) {
+    void hold(Reservation<LockSet> reservation) {
         held.removeIf(earlier -> earlier.reservation().isClosed());
-        held.add(new Held(reservation, existing(reservation.repositories())));
+        held.add(new Held(reservation, existing(reservation.claim().repositories())));
     }
 
-    /** See {@link Reservations.Reservation#giveWay}. */
+    /** See {@link Reservations#giveWay}. */
     void giveWay() {
-        held.forEach(entry -> entry.reservation().giveWay());
+        held.forEach(entry -> Reservations.giveWay(entry.reservation()));
     }
 
     List<String> existing(List<String> repositories) {
@@ -88,7 +92,7 @@ record Operation(
 
     @Override
     public void check() throws StatusException {
-        if (term.isEmpty() || !loop.leaderTerm().equals(term)) {
+        if (!term.isCurrent()) {
             throw Status.UNAVAILABLE
                     .withDescription(Replies.unknownOutcome("the leader has changed"))
                     .asException();
@@ -132,7 +136,7 @@ record Operation(
             throws StatusException, InterruptedException {
         var detached = withoutClient();
         detached.check();
-        var revision = new ChangeVolumes(id, reason, (state, _) -> change.apply(state)).apply(loop);
+        var revision = new ChangeVolumes(id, reason, (state, _) -> change.apply(state)).apply(term.loop());
         detached.await(() -> state().revision().compareTo(revision) >= 0, "the cluster did not respond in time");
     }
 

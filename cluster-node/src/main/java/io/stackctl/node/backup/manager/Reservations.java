@@ -5,16 +5,17 @@ import io.stackctl.backup.BackupJob;
 import io.stackctl.backup.BackupSource;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.cluster.BackupStatus.Kind;
-import java.util.ArrayList;
+import io.stackctl.node.volume.manager.ReservationTable;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Keeps the leader's operations from using the same volume, node or repository at once. */
-final class Reservations {
-    private final List<Reservation> held = new ArrayList<>();
+final class Reservations extends ReservationTable<Reservations.LockSet> {
+    Reservations() {
+        super(LockSet::conflictsWith);
+    }
 
     /**
      * The resources that an operation locks exclusively, and the repositories that it uses.
@@ -106,73 +107,21 @@ final class Reservations {
         }
     }
 
-    final class Reservation implements AutoCloseable {
-        private final LockSet locks;
-        private volatile boolean givesWay;
-        private volatile boolean closed;
-
-        private Reservation(LockSet locks) {
-            this.locks = locks;
-        }
-
-        /** Stops blocking the work of other repositories. For a backup that has read its data, and only waits for its storage. */
-        void giveWay() {
-            givesWay = true;
-        }
-
-        boolean isClosed() {
-            return closed;
-        }
-
-        List<String> repositories() {
-            return locks.repositories();
-        }
-
-        private boolean blocks(LockSet wanted) {
-            boolean mayPass = givesWay && Collections.disjoint(repositories(), wanted.repositories());
-            return !mayPass && locks.conflictsWith(wanted);
-        }
-
-        @Override
-        public void close() {
-            closed = true;
-            synchronized (Reservations.this) {
-                held.remove(this);
-            }
-        }
+    /** Stops blocking the work of other repositories. For a backup that has read its data, and only waits for its storage. */
+    static void giveWay(Reservation<LockSet> held) {
+        held.giveWayTo(wanted -> Collections.disjoint(held.claim().repositories(), wanted.repositories()));
     }
 
-    private synchronized Optional<LockSet> blocker(LockSet locks) {
-        return held.stream()
-                .filter(other -> other.blocks(locks))
-                .map(other -> other.locks)
-                .findFirst();
+    int sharedLockCount(String repository) {
+        return holders(locks -> locks.repositories().contains(repository)).size();
     }
 
-    boolean isFree(LockSet locks) {
-        return blocker(locks).isEmpty();
-    }
-
-    synchronized Optional<Reservation> tryReserve(LockSet locks) {
-        if (!isFree(locks)) {
-            return Optional.empty();
-        }
-        held.add(new Reservation(locks));
-        return Optional.of(held.getLast());
-    }
-
-    synchronized long sharedLockCount(String repository) {
-        return held.stream()
-                .filter(other -> other.repositories().contains(repository))
-                .count();
-    }
-
-    Reservation reserve(LockSet locks, Operation operation) throws StatusException, InterruptedException {
+    Reservation<LockSet> reserve(LockSet locks, Operation operation) throws StatusException, InterruptedException {
         return reserve(locks, operation, false);
     }
 
     /** Waits for the locks. Only an admin learns the names of volumes and services other than those in {@code locks}. */
-    Reservation reserve(LockSet locks, Operation operation, boolean admin)
+    Reservation<LockSet> reserve(LockSet locks, Operation operation, boolean admin)
             throws StatusException, InterruptedException {
         long deadline = System.nanoTime() + BackupLimits.QUEUE_TIMEOUT.toNanos();
         List<String> repositories = operation.existing(locks.repositories());

@@ -191,7 +191,7 @@ record RestoreCalls(
                 .tryReserve(LockSet.forSwap(restores))
                 .orElseThrow(() ->
                         Refusals.refused("the data is being swapped in, so the restore cannot be canceled now"))) {
-            var _ = change.apply(operation.loop());
+            var _ = change.apply(operation.term().loop());
         }
     }
 }

@@ -5,15 +5,15 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Webhook;
-import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.leader.LeaderJobs;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.problem.NotificationQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -31,8 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class Notifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
-    /** In a large cluster, the poll interval grows to this multiple of the time taken to find the problems. */
-    private static final int POLL_INTERVAL_FACTOR = 50;
+    private static final int MAX_PAUSE_INTERVALS = 10;
 
     private final Supplier<ClusterState> state;
     private final ControlLoop loop;
@@ -40,12 +39,10 @@ public final class Notifier implements AutoCloseable {
     private final NotifyLimits limits;
     private final WebhookSender sender;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread thread = Thread.ofVirtual().name("notifier").unstarted(this::run);
+    private final LeaderJobs background;
 
-    /** One thread for each webhook that has a queue, so that a slow receiver delays no other. */
-    private final Map<String, Thread> deliveries = new ConcurrentHashMap<>();
-
-    private volatile String lastBug = "";
+    /** The webhooks that have a job. Each has its own, so that a slow receiver delays no other. */
+    private final Set<String> served = ConcurrentHashMap.newKeySet();
 
     public Notifier(Supplier<ClusterState> state, ControlLoop loop, ProblemMonitor monitor) {
         this(state, loop, monitor, NotifyLimits.DEFAULT);
@@ -56,37 +53,23 @@ public final class Notifier implements AutoCloseable {
         this.state = state;
         this.loop = loop;
         this.limits = limits;
+        this.background = new LeaderJobs(loop, "send notifications");
         this.sender = new WebhookSender(System.getenv(), limits.postTimeout());
     }
 
     public void start() {
-        // Send no notifications in safe mode, in which the leader could not record what it has sent.
-        if (!loop.inSafeMode()) {
-            thread.start();
-        }
+        background.poll(limits.pollInterval(), MAX_PAUSE_INTERVALS, _ -> poll());
     }
 
-    private void run() {
-        var pause = limits.pollInterval();
-        while (sleep(pause)) {
-            pause = Bug.attempt(this::poll, bug -> {
-                report(bug);
-                return limits.pollInterval();
-            });
-        }
-    }
-
-    /** Returns the pause before the next poll. */
+    /** Returns the time taken to find the problems. */
     private Duration poll() {
         var current = state.get();
-        if (loop.leaderTime().isEmpty() || current.webhooks().isEmpty()) {
-            return limits.pollInterval();
+        if (current.webhooks().isEmpty()) {
+            return Duration.ZERO;
         }
         long startedAt = System.nanoTime();
         var problems = monitor.current();
-        long pause = Math.min(
-                (System.nanoTime() - startedAt) * POLL_INTERVAL_FACTOR,
-                limits.pollInterval().toNanos() * 10);
+        Duration searchTime = Duration.ofNanos(System.nanoTime() - startedAt);
         var at = Instant.now();
         for (var webhook : current.webhooks()) {
             if (!NotificationQueue.updated(webhook, problems, at, () -> "").equals(webhook)) {
@@ -94,32 +77,28 @@ public final class Notifier implements AutoCloseable {
                         newId(), webhook.name(), (stored, ids) -> NotificationQueue.updated(stored, problems, at, ids));
             }
         }
-        deliveries.values().removeIf(delivery -> !delivery.isAlive());
         for (var webhook : state.get().webhooks()) {
-            if (isHeartbeat(webhook) || !webhook.queue().isEmpty()) {
-                deliveries.computeIfAbsent(
-                        webhook.name(),
-                        _ -> Thread.ofVirtual()
-                                .name("webhook")
-                                .start(() -> Bug.catching(() -> serve(webhook)).ifPresent(this::report)));
+            boolean hasWork = isHeartbeat(webhook) || !webhook.queue().isEmpty();
+            if (hasWork && served.add(webhook.name())) {
+                background.start(() -> serve(webhook));
             }
         }
-        return Duration.ofNanos(Math.max(pause, limits.pollInterval().toNanos()));
+        return searchTime;
     }
 
     private static boolean isHeartbeat(Webhook webhook) {
         return webhook.type() == Webhook.Type.HEARTBEAT;
     }
 
-    private void serve(Webhook webhook) {
+    private void serve(Webhook webhook) throws InterruptedException {
         try {
             if (isHeartbeat(webhook)) {
                 sendHeartbeat(webhook);
             } else {
                 deliver(webhook.name());
             }
-        } catch (InterruptedException _) {
-            // The manager is stopping.
+        } finally {
+            served.remove(webhook.name());
         }
     }
 
@@ -138,9 +117,7 @@ public final class Notifier implements AutoCloseable {
             var _ = recordHeartbeat(webhook, error);
         }
         while (System.nanoTime() - startedAt < limits.heartbeatInterval().toNanos() && isConfigured(webhook)) {
-            if (!sleep(limits.pollInterval())) {
-                return;
-            }
+            pause();
         }
     }
 
@@ -166,19 +143,17 @@ public final class Notifier implements AutoCloseable {
     /** Delivers a webhook's notifications in order, until its queue is empty or this manager no longer leads. */
     private void deliver(String name) throws InterruptedException {
         for (var next = firstQueued(name); next.isPresent() && loop.isLeader(); next = firstQueued(name)) {
-            if (!attemptDelivery(name, next.get())) {
-                return;
-            }
+            attemptDelivery(name, next.get());
         }
     }
 
-    /** Makes one attempt, records it, and waits until the next is due. Returns false if this manager is stopping. */
-    private boolean attemptDelivery(String name, Webhook.Notification notification) throws InterruptedException {
+    /** Makes one attempt, records it, and waits until the next is due. */
+    private void attemptDelivery(String name, Webhook.Notification notification) throws InterruptedException {
         var before = state.get();
         var webhook =
                 before.webhooks().get(name).filter(stored -> stored.queue().contains(notification));
         if (webhook.isEmpty()) {
-            return true;
+            return;
         }
         var failure = sender.send(before, webhook.get(), notification);
         var at = Instant.now();
@@ -199,20 +174,15 @@ public final class Notifier implements AutoCloseable {
                         id,
                         name,
                         (stored, _) -> NotificationQueue.recordAttempt(stored, notification.id(), failure, at))) {
-            if (!sleep(limits.pollInterval())) {
-                return false;
-            }
+            pause();
         }
         long due = System.nanoTime()
                 + (failures == 0 ? 0 : limits.retryDelay(failures).toNanos());
         do {
-            if (!sleep(limits.pollInterval())) {
-                return false;
-            }
+            pause();
             // Stop waiting if the queue has changed: a webhook that replaces this one under the same name must not wait
             // for the old one's retry delay.
         } while (System.nanoTime() - due < 0 && isFirstInQueue(name, notification));
-        return true;
     }
 
     private Optional<Webhook.Notification> firstQueued(String name) {
@@ -241,34 +211,16 @@ public final class Notifier implements AutoCloseable {
         return new RequestId(UUID.randomUUID().toString());
     }
 
-    /** Returns false if this manager is stopping. */
-    private boolean sleep(Duration time) {
-        try {
-            return !closed.await(time.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException _) {
-            return false;
-        }
-    }
-
-    private void report(Bug bug) {
-        if (!bug.cause().equals(lastBug)) {
-            lastBug = bug.cause();
-            LOG.error("cannot send notifications because of an internal error", bug.trace());
+    /** Ends the job as soon as this manager is stopping, so that only requests in flight delay the stop. */
+    private void pause() throws InterruptedException {
+        if (closed.await(limits.pollInterval().toNanos(), TimeUnit.NANOSECONDS)) {
+            throw new InterruptedException();
         }
     }
 
     @Override
     public void close() {
         closed.countDown();
-        thread.interrupt();
-        long deadline = System.nanoTime() + NotifyLimits.CLOSE_TIMEOUT.toNanos();
-        try {
-            for (var delivery : deliveries.values()) {
-                var _ = delivery.join(Duration.ofNanos(deadline - System.nanoTime()));
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        deliveries.values().forEach(Thread::interrupt);
+        background.closeWithin(NotifyLimits.CLOSE_TIMEOUT);
     }
 }

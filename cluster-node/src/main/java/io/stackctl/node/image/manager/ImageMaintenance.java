@@ -5,17 +5,17 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.cluster.Table;
-import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.leader.LeaderJobs;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.plan.ImageCatalog;
 import java.io.IOException;
-import java.time.InstantSource;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Keeps the blobs on this manager's disk in sync with the images in the cluster state. On the leader, it also removes
  * unused images.
  */
-final class ImageMaintenance implements Runnable {
+final class ImageMaintenance {
     private static final Logger LOG = LoggerFactory.getLogger(ImageMaintenance.class);
 
     private final BlobStore store;
@@ -48,39 +48,31 @@ final class ImageMaintenance implements Runnable {
         this.freshState = freshState;
     }
 
-    @Override
-    public void run() {
-        try {
-            while (true) {
-                TimeUnit.NANOSECONDS.sleep(ImageLimits.MAINTENANCE_INTERVAL.toNanos());
-                Bug.catching(this::attempt).ifPresent(bug -> warn("internal error: " + bug.cause()));
-            }
-        } catch (InterruptedException _) {
-            // The manager is stopping.
+    void start(LeaderJobs background) {
+        background.poll(ImageLimits.MAINTENANCE_INTERVAL, 1, _ -> {
+            removeUnusedImages();
+            return Duration.ZERO;
+        });
+        background.pollOnEveryManager(ImageLimits.MAINTENANCE_INTERVAL, this::checkDiskIfDue);
+    }
+
+    private void removeUnusedImages() throws StatusException, InterruptedException {
+        if (!ImageCatalog.collect(managers.state().get(), Instant.now()).isEmpty()) {
+            var id = new RequestId(UUID.randomUUID().toString());
+            var _ = Replies.await(loop.submit(new ImageRequests.CollectGarbage(id)));
         }
     }
 
-    private void attempt() {
+    private void checkDiskIfDue() throws StatusException, InterruptedException {
         try {
             var state = managers.state().get();
-            if (loop.isLeader()
-                    && !loop.inSafeMode()
-                    && !ImageCatalog.collect(state, InstantSource.system().instant())
-                            .isEmpty()) {
-                var _ = Replies.await(loop.submit(new ImageRequests.CollectGarbage(
-                        new RequestId(UUID.randomUUID().toString()))));
-            }
             if (!state.images().equals(lastCheckedImages) || System.nanoTime() - nextCheck >= 0) {
                 lastCheckedImages = state.images();
                 nextCheck = System.nanoTime() + ImageLimits.DISK_CHECK_INTERVAL.toNanos();
                 checkDisk(state);
             }
-        } catch (StatusException noQuorum) {
-            LOG.debug("image maintenance is postponed: {}", noQuorum.getMessage());
         } catch (IOException failure) {
             warn(failure.toString());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.leader.LeaderJobs;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
@@ -19,7 +20,8 @@ public final class ImageStorage implements AutoCloseable {
     private final ImageService images;
     private final SourceService source;
     private final LastCopyGuard lastCopyGuard;
-    private final Thread maintenance;
+    private final ImageMaintenance maintenance;
+    private final LeaderJobs background;
 
     /** Returns a state that includes every write acknowledged before the call. */
     public interface FreshState {
@@ -43,13 +45,12 @@ public final class ImageStorage implements AutoCloseable {
         this.lastCopyGuard = new LastCopyGuard(inventoryClient);
         this.images = new ImageService(store, inventoryClient, loop);
         this.source = new SourceService(store, inventoryClient, fetcher, loadedState);
-        this.maintenance = Thread.ofVirtual()
-                .name("image-maintenance")
-                .unstarted(new ImageMaintenance(store, managers, fetcher, loop, loadedState));
+        this.maintenance = new ImageMaintenance(store, managers, fetcher, loop, loadedState);
+        this.background = new LeaderJobs(loop, "maintain the stored images");
     }
 
     public void start() {
-        maintenance.start();
+        maintenance.start(background);
     }
 
     /** Fails if an image would be lost without this manager. */
@@ -73,14 +74,8 @@ public final class ImageStorage implements AutoCloseable {
     /** Waits for the maintenance to end, because the directory may be deleted next. */
     @Override
     public void close() {
-        maintenance.interrupt();
+        background.close();
         fetcher.close();
-        try {
-            if (maintenance.isAlive()) {
-                var _ = maintenance.join(Limits.CLOSE_TIMEOUT);
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        background.closeWithin(Limits.CLOSE_TIMEOUT);
     }
 }

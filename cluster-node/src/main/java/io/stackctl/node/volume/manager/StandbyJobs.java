@@ -4,6 +4,7 @@ import io.grpc.StatusException;
 import io.stackctl.backup.BackupSchedule;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.leader.LeaderTerm;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Replies;
@@ -16,7 +17,6 @@ import io.stackctl.wire.proto.SyncInstall;
 import io.stackctl.wire.proto.SyncSend;
 import java.time.Instant;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Carries out one item of {@link StandbyWork} and records its result. The caller reserves the volumes. */
-record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, OptionalLong term) {
+record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, LeaderTerm term) {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyJobs.class);
 
     void copy(StandbyWork.CopyJob job, boolean besideMove, BooleanSupplier wanted)
@@ -118,7 +118,7 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Opt
 
     private AbortCheck whileTrue(BooleanSupplier wanted) {
         return () -> {
-            if (!loop.leaderTerm().equals(term) || !wanted.getAsBoolean()) {
+            if (!term.isCurrent() || !wanted.getAsBoolean()) {
                 throw Refusals.refused("it was canceled by a change in the cluster");
             }
         };

@@ -3,10 +3,12 @@ package io.stackctl.node.volume.manager;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.leader.LeaderJobs;
+import io.stackctl.node.control.leader.LeaderTerm;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.StreamingCalls;
+import io.stackctl.node.volume.manager.ReservationTable.Reservation;
 import io.stackctl.standby.StandbyWork;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,26 +20,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** On the leader, starts the standby work that is due. The cluster state lists work until it is done, so a new leader continues it. */
-final class StandbyScheduler implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(StandbyScheduler.class);
-
-    /** In a large cluster, a poll interval grows to this multiple of the time that the poll took, up to a limit. */
-    private static final int POLL_INTERVAL_FACTOR = 50;
+final class StandbyScheduler {
+    private static final int MAX_PAUSE_INTERVALS = 8;
 
     private final Publisher publisher;
     private final ControlLoop loop;
     private final VolumeNodes nodes;
     private final SyncReservations reservations;
     private final SyncCleanup cleanup;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final LeaderJobs background;
     private final JobQueue<StandbyWork.Install> installs = new JobQueue<>();
     private final JobQueue<StandbyWork.Switchover> switchovers = new JobQueue<>();
     private final JobQueue<StandbyWork.CopyJob> copies = new JobQueue<>();
@@ -45,9 +39,8 @@ final class StandbyScheduler implements AutoCloseable {
     /** A full copy can take hours, so it does not count toward the limits of the updates. */
     private final JobQueue<StandbyWork.CopyJob> fullCopies = new JobQueue<>();
 
-    private String lastBug = "";
-
     StandbyScheduler(
+            LeaderJobs background,
             Publisher publisher,
             ControlLoop loop,
             VolumeNodes nodes,
@@ -58,32 +51,23 @@ final class StandbyScheduler implements AutoCloseable {
         this.nodes = nodes;
         this.reservations = reservations;
         this.cleanup = cleanup;
+        this.background = background;
     }
 
     void start() {
-        threads.execute(() -> poll(VolumeLimits.STANDBY_POLL_INTERVAL, this::startDueWork));
-        threads.execute(() -> poll(VolumeLimits.STANDBY_POLL_INTERVAL.multipliedBy(4), cleanup::sweepDueNodes));
+        Duration interval = VolumeLimits.STANDBY_POLL_INTERVAL;
+        background.poll(interval, MAX_PAUSE_INTERVALS, term -> timed(() -> startDueWork(term)));
+        background.poll(interval.multipliedBy(4), MAX_PAUSE_INTERVALS, _ -> timed(cleanup::sweepDueNodes));
     }
 
-    private void poll(Duration interval, StreamingCalls.Work step) {
-        long stepNanos = 0;
-        try {
-            while (!threads.isShutdown()) {
-                TimeUnit.NANOSECONDS.sleep(
-                        Math.clamp(stepNanos * POLL_INTERVAL_FACTOR, interval.toNanos(), 8 * interval.toNanos()));
-                long startedAt = System.nanoTime();
-                if (loop.isLeader() && !loop.inSafeMode()) {
-                    runCatchingFailures(step);
-                }
-                stepNanos = System.nanoTime() - startedAt;
-            }
-        } catch (InterruptedException _) {
-            // The manager is stopping.
-        }
+    private static Duration timed(StreamingCalls.Work step) throws StatusException, InterruptedException {
+        long startedAt = System.nanoTime();
+        step.run();
+        return Duration.ofNanos(System.nanoTime() - startedAt);
     }
 
-    private void startDueWork() {
-        var jobs = new StandbyJobs(publisher, loop, nodes, loop.leaderTerm());
+    private void startDueWork(LeaderTerm term) {
+        var jobs = new StandbyJobs(publisher, loop, nodes, term);
         ClusterState state = publisher.state();
         Instant now = Collections.max(List.of(Instant.now(), state.at()));
         for (var job : installs.update(StandbyWork.dueInstalls(state))) {
@@ -138,21 +122,21 @@ final class StandbyScheduler implements AutoCloseable {
 
         synchronized void tryStart(
                 J job,
-                Supplier<Optional<SyncReservations.Reservation>> reserve,
+                Supplier<Optional<Reservation<SyncReservations.Claim>>> reserve,
                 List<NodeId> involved,
                 StreamingCalls.Work work) {
             if (running.size() >= VolumeLimits.MAX_STANDBY_JOBS
                     || involved.stream().anyMatch(this::isAtLimit)) {
                 return;
             }
-            Optional<SyncReservations.Reservation> reservation = reserve.get();
+            Optional<Reservation<SyncReservations.Claim>> reservation = reserve.get();
             if (reservation.isEmpty()) {
                 return;
             }
             running.put(job, involved);
-            threads.execute(() -> {
+            background.start(() -> {
                 try (var _ = reservation.get()) {
-                    runCatchingFailures(work);
+                    work.run();
                 } finally {
                     finish(job);
                 }
@@ -170,30 +154,5 @@ final class StandbyScheduler implements AutoCloseable {
             running.remove(job);
             due.remove(job);
         }
-    }
-
-    private void runCatchingFailures(StreamingCalls.Work work) {
-        Bug.catching(() -> {
-                    try {
-                        work.run();
-                    } catch (StatusException failure) {
-                        LOG.debug("standby work was canceled, or is repeated later: {}", Refusals.reason(failure));
-                    } catch (InterruptedException _) {
-                        Thread.currentThread().interrupt();
-                    }
-                })
-                .ifPresent(this::report);
-    }
-
-    private synchronized void report(Bug bug) {
-        if (!threads.isShutdown() && !bug.cause().equals(lastBug)) {
-            lastBug = bug.cause();
-            LOG.error("cannot maintain standbys because of an internal error", bug.trace());
-        }
-    }
-
-    @Override
-    public void close() {
-        threads.shutdownNow();
     }
 }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.session.AgentSession;
+import io.stackctl.node.volume.manager.ReservationTable.Reservation;
 import io.stackctl.standby.StandbyWork;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.wire.proto.SyncCommand;
@@ -98,7 +99,7 @@ final class SyncCleanup {
 
     private boolean discard(NodeId node, String name, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
-        Optional<SyncReservations.Reservation> reservation =
+        Optional<Reservation<SyncReservations.Claim>> reservation =
                 isNeeded(node, name) ? Optional.empty() : reservations.tryReserve(List.of(name));
         if (reservation.isEmpty()) {
             return false;

@@ -6,110 +6,92 @@ import io.stackctl.node.control.rpc.StreamingCalls;
 import io.stackctl.standby.StandbyWork;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /** Lets one operation of the leader at a time work on a volume's synced copies. */
-final class SyncReservations {
-    private final Set<String> reserved = new HashSet<>();
-
+final class SyncReservations extends ReservationTable<SyncReservations.Claim> {
     /** Moves that are waiting take precedence, because a large volume's standby may be due all the time. */
-    private final List<List<String>> awaited = new ArrayList<>();
+    private final List<Claim> awaited = new ArrayList<>();
 
-    /** The target of each volume's move, while that admits updates of a standby on another node. */
-    private final Map<String, NodeId> shared = new HashMap<>();
-
-    /** The volumes of the updates that were admitted. */
-    private final Set<String> admitted = new HashSet<>();
-
-    interface Reservation extends AutoCloseable {
-        @Override
-        void close();
-    }
-
-    synchronized Optional<Reservation> tryReserve(List<String> volumes) {
-        return awaited.stream().allMatch(other -> Collections.disjoint(other, volumes))
-                ? take(volumes)
-                : Optional.empty();
-    }
-
-    synchronized Optional<Reservation> tryReserve(StandbyWork.CopyJob job) {
-        List<String> volumes = job.volumes();
-        boolean besideMove = job.keep().isPresent()
-                && volumes.stream()
-                        .allMatch(name -> shared.containsKey(name) && !job.to().equals(shared.get(name)));
-        if (!besideMove || !Collections.disjoint(admitted, volumes)) {
-            return tryReserve(volumes);
+    /** {@code updatedNode} is present only for the update of a standby that a move admits. */
+    record Claim(List<String> volumes, Optional<NodeId> updatedNode) {
+        private boolean overlaps(Claim other) {
+            return !Collections.disjoint(volumes, other.volumes);
         }
-        admitted.addAll(volumes);
-        return Optional.of(() -> release(admitted, volumes));
+
+        private boolean updatesAnyOf(List<String> names) {
+            return updatedNode.isPresent() && !Collections.disjoint(volumes, names);
+        }
     }
 
-    synchronized boolean isBesideMove(StandbyWork.CopyJob job) {
-        return admitted.containsAll(job.volumes());
+    SyncReservations() {
+        super(Claim::overlaps);
+    }
+
+    synchronized Optional<Reservation<Claim>> tryReserve(List<String> volumes) {
+        var claim = new Claim(volumes, Optional.empty());
+        return awaited.stream().anyMatch(claim::overlaps) ? Optional.empty() : tryReserve(claim);
+    }
+
+    synchronized Optional<Reservation<Claim>> tryReserve(StandbyWork.CopyJob job) {
+        boolean needsAdmission =
+                job.keep().isPresent() && job.volumes().stream().allMatch(this::isHeld);
+        return needsAdmission ? tryReserve(new Claim(job.volumes(), Optional.of(job.to()))) : tryReserve(job.volumes());
+    }
+
+    private boolean isHeld(String volume) {
+        return !holders(claim -> claim.volumes().contains(volume)).isEmpty();
+    }
+
+    /** The job must hold its reservation. */
+    boolean isBesideMove(StandbyWork.CopyJob job) {
+        return !holders(claim -> claim.updatesAnyOf(job.volumes())).isEmpty();
     }
 
     /** Admits standby updates during a part of a move that has reserved the volumes, and then waits for the last one. */
     void admitUpdatesDuring(List<String> volumes, NodeId target, AbortCheck abortCheck, StreamingCalls.Work work)
             throws StatusException, InterruptedException {
-        synchronized (this) {
-            volumes.forEach(name -> shared.put(name, target));
-        }
+        Reservation<Claim> move =
+                holders(new Claim(volumes, Optional.empty())::equals).getFirst();
+        move.giveWayTo(claim ->
+                claim.updatedNode().filter(node -> !node.equals(target)).isPresent());
         try {
             work.run();
         } finally {
-            release(shared.keySet(), volumes);
+            move.giveWayTo(_ -> false);
         }
-        synchronized (this) {
-            while (!Collections.disjoint(admitted, volumes)) {
-                abortCheck.check();
-                wait(VolumeLimits.POLL_INTERVAL.toMillis());
-            }
-        }
+        awaitRelease(claim -> claim.updatesAnyOf(volumes), abortCheck);
     }
 
     /** Waits until the volumes are free or the client disconnects. */
-    Reservation reserve(List<String> volumes, ClientProgress client) throws StatusException, InterruptedException {
-        Optional<Reservation> reservation = tryReserve(volumes);
+    Reservation<Claim> reserve(List<String> volumes, ClientProgress client)
+            throws StatusException, InterruptedException {
+        Optional<Reservation<Claim>> reservation = tryReserve(volumes);
         if (reservation.isPresent()) {
             return reservation.get();
         }
         client.reportStep("Waiting for another copy of " + volumes.getFirst() + " to finish");
-        return await(volumes, client);
+        return await(new Claim(volumes, Optional.empty()), client);
     }
 
-    private synchronized Reservation await(List<String> volumes, AbortCheck abortCheck)
+    private synchronized Reservation<Claim> await(Claim claim, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
-        awaited.add(volumes);
+        awaited.add(claim);
         try {
-            while (!areFree(volumes)) {
-                abortCheck.check();
-                wait(VolumeLimits.POLL_INTERVAL.toMillis());
-            }
-            return take(volumes).orElseThrow();
+            awaitRelease(claim::overlaps, abortCheck);
+            return tryReserve(claim).orElseThrow();
         } finally {
-            awaited.remove(volumes);
+            awaited.remove(claim);
         }
     }
 
-    private Optional<Reservation> take(List<String> volumes) {
-        if (!areFree(volumes)) {
-            return Optional.empty();
+    private synchronized void awaitRelease(Predicate<Claim> claims, AbortCheck abortCheck)
+            throws StatusException, InterruptedException {
+        while (!holders(claims).isEmpty()) {
+            abortCheck.check();
+            wait(VolumeLimits.POLL_INTERVAL.toMillis());
         }
-        reserved.addAll(volumes);
-        return Optional.of(() -> release(reserved, volumes));
-    }
-
-    private boolean areFree(List<String> volumes) {
-        return Collections.disjoint(reserved, volumes) && Collections.disjoint(admitted, volumes);
-    }
-
-    private synchronized void release(Set<String> held, List<String> volumes) {
-        volumes.forEach(held::remove);
-        notifyAll();
     }
 }

@@ -7,6 +7,7 @@ import io.stackctl.backup.VolumeCopy;
 import io.stackctl.backup.VolumeLines;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.node.control.leader.LeaderJobs;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Outbox;
@@ -44,7 +45,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase implements 
     private final VolumeNodes nodes;
     private final SyncReservations reservations = new SyncReservations();
     private final SyncCleanup cleanup;
-    private final StandbyScheduler standbys;
+    private final LeaderJobs background;
     private final StreamingCalls streams = new StreamingCalls(
             VolumeLimits.MAX_STREAMS, "the cluster is already transferring " + VolumeLimits.MAX_STREAMS + " volumes");
 
@@ -53,17 +54,17 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase implements 
         this.loop = loop;
         this.nodes = new VolumeNodes(publisher, agents, broker);
         this.cleanup = new SyncCleanup(publisher, loop, nodes, reservations);
-        this.standbys = new StandbyScheduler(publisher, loop, nodes, reservations, cleanup);
+        this.background = new LeaderJobs(loop, "maintain standbys");
     }
 
     /** Starts to maintain the standbys whenever this manager is the leader. */
     public void start() {
-        standbys.start();
+        new StandbyScheduler(background, publisher, loop, nodes, reservations, cleanup).start();
     }
 
     @Override
     public void close() {
-        standbys.close();
+        background.close();
     }
 
     @Override

@@ -28,7 +28,7 @@ class StalledUploadTest {
         var reservations = new Reservations();
         try (var stalled = reservations.tryReserve(backupTo("dead")).orElseThrow()) {
             assertThat(reservations.isFree(backupTo("good"))).isFalse();
-            stalled.giveWay();
+            Reservations.giveWay(stalled);
             assertThat(reservations.isFree(backupTo("good"))).isTrue();
             assertThat(reservations.isFree(backupTo("dead"))).isFalse();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.volume.manager.ReservationTable.Reservation;
 import io.stackctl.standby.StandbyWork.CopyJob;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ class SyncReservationsTest {
 
     private final SyncReservations reservations = new SyncReservations();
 
-    private Optional<SyncReservations.Reservation> update(String node) {
+    private Optional<Reservation<SyncReservations.Claim>> update(String node) {
         return reservations.tryReserve(
                 new CopyJob(VOLUMES, new NodeId("source"), new NodeId(node), Optional.of("kept")));
     }
