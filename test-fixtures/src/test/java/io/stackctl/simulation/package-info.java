@@ -1,6 +1,6 @@
 /**
  * A seeded simulation of nodes, agents, faults and time around the real reconciler, with invariants that are checked
- * after every step. Start reading at {@link io.stackctl.simulation.Scenario}.
+ * after every step. Start reading at {@code scenario.Scenario}.
  */
 @NullMarked
 package io.stackctl.simulation;

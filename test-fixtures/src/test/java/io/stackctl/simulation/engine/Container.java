@@ -1,0 +1,34 @@
+package io.stackctl.simulation.engine;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Slot;
+import io.stackctl.spec.Lease;
+import java.util.Optional;
+
+/** The actual state of a task's container, which may differ from the cluster's view. */
+public final class Container {
+    public final Slot slot;
+    public final Optional<Lease> lease;
+    public Phase phase = Phase.ACCEPTED;
+    boolean starting;
+    public boolean stopping;
+    public boolean survivedKill;
+    /** The process exited while the engine was unresponsive, so its exit status is unknown. */
+    boolean gone;
+    /** The node was marked down while the container ran, so the cluster may have started a replacement. */
+    public boolean abandoned;
+
+    Container(Slot slot, Optional<Lease> lease) {
+        this.slot = slot;
+        this.lease = lease;
+    }
+
+    boolean ended() {
+        return phase.terminal();
+    }
+
+    /** Returns whether the container has a running process. */
+    public boolean live() {
+        return !gone && (phase == Phase.STARTING || phase == Phase.RUNNING);
+    }
+}

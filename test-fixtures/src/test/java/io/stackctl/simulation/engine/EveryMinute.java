@@ -1,0 +1,17 @@
+package io.stackctl.simulation.engine;
+
+import io.stackctl.reconcile.Timetable;
+import io.stackctl.spec.Schedule;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/** The only cron schedule that the simulation supports. */
+public final class EveryMinute implements Timetable {
+    public static final String CRON = "* * * * *";
+
+    @Override
+    public Optional<Instant> next(Schedule schedule, Instant after) {
+        return Optional.of(after.truncatedTo(ChronoUnit.MINUTES).plus(1, ChronoUnit.MINUTES));
+    }
+}

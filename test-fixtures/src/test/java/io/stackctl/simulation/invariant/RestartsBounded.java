@@ -1,0 +1,101 @@
+package io.stackctl.simulation.invariant;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskId;
+import io.stackctl.simulation.engine.World;
+import io.stackctl.spec.Restart;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Counts restarts independently: they stay within the policy's limit, and consecutive restarts back off. */
+final class RestartsBounded implements Invariant {
+    private record Row(int total, int inARow) {}
+
+    private static final Row NONE = new Row(0, 0);
+
+    private final Map<TaskId, Row> rows = new HashMap<>();
+
+    @Override
+    public void changed(World world, String who, ClusterState state, Optional<Task> before, Task is) {
+        if (before.isPresent()) {
+            return;
+        }
+        switch (who) {
+            case "Restarter" -> {
+                var ended = lastEnded(state, is).orElseThrow();
+                var row = rows.getOrDefault(ended.id(), NONE);
+                rows.put(is.id(), ended.phase() == Phase.ORPHANED ? row : restarted(state, row, ended, is));
+            }
+            case "Evacuator" ->
+                rows.put(is.id(), rows.getOrDefault(moved(state, is).id(), NONE));
+            default -> rows.put(is.id(), NONE);
+        }
+    }
+
+    private static Row restarted(ClusterState state, Row before, Task ended, Task next) {
+        boolean ranWell = ended.status()
+                .runningSince()
+                .map(since -> Duration.between(since, ended.status().at()).toMinutes() >= 10)
+                .orElse(false);
+        var policy =
+                state.spec(state.services().get(ended.service()).orElseThrow()).restart();
+        boolean asPlanned = ended.phase() == Phase.COMPLETE
+                && policy.condition() == Restart.Condition.ANY
+                && policy.delay().toSeconds() >= 30;
+        var row = new Row(before.total() + 1, asPlanned ? 0 : ranWell ? 1 : before.inARow() + 1);
+        boolean counted = policy.maxAttempts() > 0 && policy.window().isZero();
+        Violation.unless(
+                !counted || row.total() <= policy.maxAttempts(), "restart %s against %s: %s", row, policy, next);
+        Violation.unless(
+                !next.notBefore().isBefore(earliest(ended.status().at(), policy.delay(), row.inARow())),
+                "restart %s in a row comes too soon: %s",
+                row.inARow(),
+                next);
+        return row;
+    }
+
+    /** Returns the task that an evacuation replaces: the slot's previous occupant. */
+    private static Task moved(ClusterState state, Task next) {
+        return state.tasks()
+                .of(next.service())
+                .values()
+                .filter(task -> task.slot().equals(next.slot())
+                        && task.occupiesSlot()
+                        && !task.id().equals(next.id()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Instant earliest(Instant end, Duration delay, int inARow) {
+        if (inARow <= 5) {
+            return end.plus(delay);
+        }
+        long seconds = Math.max(1, delay.toSeconds()) << Math.min(20, inARow - 5);
+        return end.plusSeconds(Math.min(300, seconds));
+    }
+
+    private static Optional<Task> lastEnded(ClusterState state, Task next) {
+        var named = next.after()
+                .flatMap(id -> state.tasks().of(next.service()).get(id))
+                .filter(task -> !task.alive());
+        if (named.isPresent()) {
+            return named;
+        }
+        return state.tasks()
+                .of(next.service())
+                .values()
+                .filter(task -> task.slot().equals(next.slot()) && !task.alive())
+                .max(Comparator.comparing((Task task) -> task.status().at())
+                        // If two tasks ended at the same instant, a removed or outdated task is not the one restarted.
+                        .thenComparing(task -> task.desired() != Desired.REMOVE)
+                        .thenComparing(task -> task.spec().equals(next.spec()))
+                        .thenComparing(Task::creationOrder));
+    }
+}

@@ -1,0 +1,182 @@
+package io.stackctl.simulation.operator;
+
+import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.node.control.api.RequestReader;
+import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.request.ContentRequests;
+import io.stackctl.node.control.request.NetworkRequests;
+import io.stackctl.node.control.request.NodeRequests;
+import io.stackctl.node.control.request.RebalanceServices;
+import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.plan.ObjectKind;
+import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.engine.World;
+import io.stackctl.simulation.invariant.DeployOwnsItsTasks;
+import io.stackctl.simulation.invariant.Invariant;
+import io.stackctl.simulation.invariant.OneTaskPerSlot;
+import io.stackctl.simulation.invariant.ReplacementsKeepAvailability;
+import io.stackctl.simulation.invariant.ServiceHistory;
+import io.stackctl.simulation.invariant.SettingsApplyAtOnce;
+import io.stackctl.simulation.invariant.SpecsExist;
+import io.stackctl.simulation.invariant.UnplacedSlotBlocksNothing;
+import io.stackctl.simulation.invariant.Violation;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.NetworkSpec;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.Subnet;
+import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.wire.SpecCodec;
+import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.ResolveImageMessage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Runs an {@link EditScript} through the real request handlers. No node is lost, so the rollout guarantees always apply. */
+public final class EditScenario {
+    static final int NODES = 3;
+    public static final String STACK = "a";
+    public static final String SERVICE = "a_web";
+
+    private static final List<String> OBJECTS = List.of("one", "two");
+
+    private final World world;
+    private final Handlers handlers;
+    private final DeployOwnsItsTasks deploys;
+    private ServiceSpec file = service(SERVICE, 3);
+    private ServiceSpec accepted = file;
+    private boolean project;
+
+    private EditScenario(long seed, Coverage coverage) {
+        var history = new ServiceHistory();
+        deploys = new DeployOwnsItsTasks(history);
+        List<Invariant> invariants = List.of(
+                history,
+                new ReplacementsKeepAvailability(history),
+                deploys,
+                new SettingsApplyAtOnce(history),
+                new UnplacedSlotBlocksNothing(history),
+                new OneTaskPerSlot(),
+                new SpecsExist());
+        world = new World(seed, coverage, invariants, false);
+        handlers = new Handlers(world);
+    }
+
+    /** Throws a {@link Violation} if an invariant fails. */
+    public static void run(long seed, List<EditCommand> script, Coverage coverage) {
+        var scenario = new EditScenario(seed, coverage);
+        scenario.begin();
+        script.forEach(scenario::execute);
+        scenario.world.settle(Duration.ofMinutes(2));
+        scenario.world.invariants.forEach(invariant -> invariant.atTheEnd(scenario.world));
+    }
+
+    private static ServiceSpec service(String name, int replicas) {
+        var rollout = new Rollout(
+                1, Duration.ZERO, Duration.ofSeconds(5), 0, Rollout.OnFailure.PAUSE, Rollout.Order.STOP_FIRST);
+        return SpecBuilder.service(name)
+                .ofStack(STACK)
+                .image("good:1")
+                .replicas(replicas)
+                .restart(new Restart(Restart.Condition.ANY, Duration.ofSeconds(2), 0, Duration.ZERO))
+                .update(rollout)
+                .rollback(rollout)
+                .pace(Duration.ZERO, Duration.ofSeconds(60))
+                .build();
+    }
+
+    private void begin() {
+        OperatorScenario.formCluster(world, NODES);
+        for (int i = 0; i < NODES; i++) {
+            updateNode("n" + i, Optional.empty(), Map.of(SpecValues.ZONE, i < 2 ? "east" : "west"));
+        }
+        for (String name : OBJECTS) {
+            Subnet subnet =
+                    Subnet.parse("10.9." + OBJECTS.indexOf(name) + ".0/24").orElseThrow();
+            var pool = new NetworkSpec.Pool(subnet, Optional.empty(), Optional.empty());
+            var network = new NetworkSpec(
+                    name, "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of(pool));
+            require(new NetworkRequests.Create(handlers.id(), network));
+            for (ObjectKind kind : List.of(ObjectKind.SECRET, ObjectKind.CONFIG)) {
+                require(new ContentRequests.Create(
+                        handlers.id(), kind, name, Immutable.emptyMap(), Bytes.of(new byte[] {1}), Optional.empty()));
+            }
+        }
+        world.settle(Duration.ofSeconds(1));
+    }
+
+    private void require(Request<?> request) {
+        Violation.unless(handlers.query(request).isPresent(), "the setup is refused: %s", handlers.refusal());
+    }
+
+    private void execute(EditCommand command) {
+        String target = command.target();
+        if (command.verb() != EditCommand.Verb.WAIT) {
+            deploys.interrupt();
+        }
+        switch (command.verb()) {
+            case SET -> file = command.applyTo(file);
+            case PROJECT -> project = true;
+            case DEPLOY -> deploy();
+            case UPDATE ->
+                world.service(SERVICE)
+                        .ifPresent(live -> handlers.query(
+                                handlers.update(live, labeled(command.applyTo(world.state.spec(live))), false)));
+            case ROLLBACK -> handlers.query(new StackRequests.Rollback(handlers.id(), STACK, Optional.empty(), "", ""));
+            case DRAIN -> updateNode(target, Optional.of(Node.Availability.DRAIN), Map.of());
+            case ACTIVATE -> updateNode(target, Optional.of(Node.Availability.ACTIVE), Map.of());
+            case LABEL -> updateNode(target, Optional.empty(), Map.of(SpecValues.ZONE, command.value()));
+            case REBALANCE -> handlers.query(new RebalanceServices(handlers.id(), List.of(), false));
+            case BREAK -> world.nodeBehaviors.put(new NodeId(target), command.value());
+            case REPAIR -> world.nodeBehaviors.remove(new NodeId(target));
+            case CRASH ->
+                Objects.requireNonNull(world.agents.get(new NodeId(target))).reconnect(true);
+            case ELECT -> world.leader.change();
+            case WAIT -> world.settle(Duration.ofSeconds(Integer.parseInt(target)));
+        }
+        world.settle(Duration.ofMillis(500));
+    }
+
+    /** A refused edit is undone, so that it does not block the rest of the script. */
+    private void deploy() {
+        List<ServiceSpec> services =
+                file.dependencies().isPresent() ? List.of(service("a_db", 1), labeled(file)) : List.of(labeled(file));
+        var stack = new StackSpec(STACK, services, List.of(), List.of(), List.of(), OBJECTS, OBJECTS, OBJECTS);
+        var request = DeployRequest.newBuilder()
+                .setRequestId(handlers.id().value())
+                .setStack(SpecCodec.toMessage(project ? ProjectLifecycle.withLifecycleLabel(stack) : stack))
+                .setResolveImage(ResolveImageMessage.RESOLVE_IMAGE_ALWAYS)
+                .setPrune(true)
+                .setAllowPending(true);
+        var reply = handlers.query(RequestReader.read(request.build(), world.state));
+        world.coverage.count(reply.isPresent() ? "deploy" : "deploy refused");
+        if (reply.isEmpty()) {
+            file = accepted;
+            return;
+        }
+        accepted = file;
+        deploys.expect(world, reply.get().plan().orElseThrow());
+    }
+
+    private static ServiceSpec labeled(ServiceSpec spec) {
+        var labels = new TreeMap<>(spec.labels());
+        labels.put(Namespace.LABEL, STACK);
+        return spec.withLabels(labels);
+    }
+
+    private void updateNode(String node, Optional<Node.Availability> availability, Map<String, String> labels) {
+        handlers.query(new NodeRequests.Update(
+                handlers.id(), node, availability, Optional.empty(), labels, List.of(), false, new TreeSet<>()));
+    }
+}
