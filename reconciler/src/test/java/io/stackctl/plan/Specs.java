@@ -196,7 +196,7 @@ public final class Specs {
                 old.logDriver()));
     }
 
-    static ServiceSpec labels(ServiceSpec spec, String name, String value) {
+    public static ServiceSpec labels(ServiceSpec spec, String name, String value) {
         return copy(spec, Immutable.sorted(Map.of(name, value)), spec.update(), spec.ports());
     }
 

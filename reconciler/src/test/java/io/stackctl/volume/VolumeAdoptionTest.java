@@ -1,0 +1,64 @@
+package io.stackctl.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.plan.Deploys;
+import io.stackctl.plan.Specs;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
+import io.stackctl.volume.VolumeAdoption.EngineVolumeState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Volumes that the engines have and the cluster does not know, on three nodes. */
+class VolumeAdoptionTest {
+    /** The first log format that records the location of volumes. */
+    private static final int VOLUME_FORMAT = 7;
+
+    @Test
+    void aNodeThatDoesNotRespondHoldsUpOnlyAnExternalVolumeThatNoOtherNodeHas() {
+        assertThat(adopt(Map.of(Namespace.LABEL, "a"), Map.of()))
+                .isEqualTo(new VolumeAdoption(
+                        List.of(),
+                        List.of(
+                                "volume rows starts empty; if it is not new, it may have its data on n2, which did not respond"),
+                        List.of()));
+        assertThat(adopt(Map.of(), Map.of()).refusals())
+                .singleElement()
+                .asString()
+                .contains("external volume rows was not found, but may have its data on n2");
+        assertThat(adopt(Map.of(), Map.of("rows", EngineVolumeState.DATA)).changes())
+                .containsExactly(new Change.PutVolume(
+                        LocalVolume.named("rows").with(new NodeId("n1"), LocalVolume.Copy.CURRENT)));
+    }
+
+    @Test
+    void aVolumeOnSharedStorageGetsNoLocation() {
+        assertThat(adopt(Map.of(), Map.of("rows", EngineVolumeState.SHARED)))
+                .isEqualTo(new VolumeAdoption(List.of(), List.of(), List.of()));
+    }
+
+    /** Node n0 has no volumes, and n2 does not respond. */
+    private VolumeAdoption adopt(Map<String, String> labels, Map<String, EngineVolumeState> onSecondNode) {
+        var found = new TreeMap<NodeId, SortedMap<String, EngineVolumeState>>();
+        found.put(new NodeId("n0"), new TreeMap<>());
+        found.put(new NodeId("n1"), new TreeMap<>(onSecondNode));
+        var cluster = new Deploys("n0", "n1", "n2");
+        cluster.change(new Change.PutSettings(cluster.state().settings().withFormat(VOLUME_FORMAT)));
+        var spec = Specs.labels(Specs.service("db"), Namespace.LABEL, "a").withMode(new Mode.Replicated(1));
+        var mount = new MountSpec.Volume(
+                Optional.of("rows"), "/data", false, false, Optional.empty(), new TreeMap<>(labels), Optional.empty());
+        return VolumeAdoption.of(
+                cluster.state(),
+                List.of(spec.withContainer(spec.container().withMounts(List.of(mount)))),
+                new VolumeAdoption.NodeVolumeReports(found));
+    }
+}
