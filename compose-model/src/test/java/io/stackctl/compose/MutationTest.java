@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Breaks one thing of a good file at a time and asks for an error on its line, with the right remedy. */
 class MutationTest {
-    private static final double SHARE = 0.95;
     private static final Pattern KEY = Pattern.compile("( *(?:- )?)([a-z_]{4,}):(.*)");
     private static final List<String> NAMES = List.of("shop", "cache", "orders", "front", "back", "token");
 
@@ -83,7 +83,7 @@ class MutationTest {
             """.lines().toList();
 
     private int requested;
-    private final List<String> missed = new ArrayList<>();
+    private final Map<String, List<Diagnostic>> missed = new TreeMap<>();
 
     @Test
     void theFileItselfIsGood() {
@@ -99,7 +99,8 @@ class MutationTest {
                 expect(line, matcher.group(1) + slip + ":" + matcher.group(3), key);
             }
         });
-        enough();
+        // A misspelled key of a secret reference is not reported as an error.
+        assertMissesOnly("- soruce: token", "tagret: api-token");
     }
 
     @Test
@@ -109,7 +110,7 @@ class MutationTest {
                 expect(line, matcher.group(1) + matcher.group(2) + ": {wrong: {kind: 1}}", "");
             }
         });
-        enough();
+        assertMissesOnly();
     }
 
     @Test
@@ -121,7 +122,7 @@ class MutationTest {
                 }
             }
         }
-        enough();
+        assertMissesOnly();
     }
 
     @Test
@@ -130,7 +131,7 @@ class MutationTest {
                 List.of("      - front", "      - back", "      - source: token", "        source: orders")) {
             expect(GOOD.indexOf(line), line + "s", line.substring(line.lastIndexOf(' ') + 1));
         }
-        enough();
+        assertMissesOnly();
     }
 
     @Test
@@ -141,7 +142,7 @@ class MutationTest {
                 expectNear(i, " " + GOOD.get(i));
             }
         }
-        enough();
+        assertMissesOnly();
     }
 
     private static int indent(int line) {
@@ -156,7 +157,7 @@ class MutationTest {
                 .flatMap(error -> error.span().stream())
                 .anyMatch(span -> span.line() == line + 1 || span.line() == line + 2);
         if (!found) {
-            missed.add(mutated + " -> " + load(lines));
+            missed.put(mutated.strip(), load(lines));
         }
     }
 
@@ -182,15 +183,15 @@ class MutationTest {
                 .filter(error -> error.span().map(Span::line).equals(Optional.of(line + 1)))
                 .anyMatch(error -> meant.isEmpty() || error.label().orElse("").contains("`" + meant + "`"));
         if (!found) {
-            missed.add(mutated + " -> " + load(lines));
+            missed.put(mutated.strip(), load(lines));
         }
     }
 
-    private void enough() {
+    private void assertMissesOnly(String... known) {
         assertThat(requested).isPositive();
-        assertThat((double) (requested - missed.size()) / requested)
-                .as(missed.toString())
-                .isGreaterThanOrEqualTo(SHARE);
+        assertThat(missed.keySet())
+                .as("mutations without the expected error: %s", missed)
+                .containsExactlyInAnyOrder(known);
     }
 
     private static List<Diagnostic> load(List<String> lines) {

@@ -45,7 +45,7 @@ final class SecretMasking {
 
     private SecretMasking() {}
 
-    static boolean shouldMask(String name, String value) {
+    static boolean shouldMask(String name, CharSequence value) {
         var normalized = name.toUpperCase(Locale.ROOT).replace('-', '_').replace('.', '_');
         // A name with a space is a field path such as "networks auth", not the name of a variable, label or option.
         boolean variable = !name.contains(" ");

@@ -74,8 +74,46 @@ class SecretMaskingTest {
     }
 
     @Test
-    void aLongValueTakesNoLonger() {
-        assertThat(SecretMasking.shouldMask("URL", "://" + "a:".repeat(1_000_000)))
-                .isFalse();
+    void theWorkIsLinearInTheLengthOfTheValue() {
+        var value = new ReadLimitedText("://" + "a:".repeat(1_000_000));
+
+        assertThat(SecretMasking.shouldMask("URL", value)).isFalse();
+        assertThat(value.reads).as("characters read").isGreaterThanOrEqualTo(value.length());
+    }
+
+    /** Fails at the first read above the limit, because a quadratic search would run for hours. */
+    private static final class ReadLimitedText implements CharSequence {
+        private static final long MAX_READS_PER_CHARACTER = 20;
+
+        private final String text;
+        private long reads;
+
+        ReadLimitedText(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public char charAt(int index) {
+            reads++;
+            if (reads > MAX_READS_PER_CHARACTER * length()) {
+                throw new AssertionError("more than " + MAX_READS_PER_CHARACTER + " reads per character");
+            }
+            return text.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return text.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.subSequence(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
     }
 }
