@@ -13,6 +13,8 @@ import io.stackctl.node.member.DataFiles;
 import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.store.StoreException;
+import io.stackctl.wire.process.Program;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -37,11 +39,11 @@ final class KeepDns {
     /** Time for the daemon to finish the queries and requests that it received before this process took over. */
     private static final Duration HANDOVER_DELAY = Duration.ofMillis(500);
 
-    private final ProcessBuilder command;
+    private final Program command;
     private Optional<Process> process = Optional.empty();
 
     KeepDns(List<String> command) {
-        this.command = new ProcessBuilder(command).inheritIO();
+        this.command = new Program(command).inheritStreams();
     }
 
     /** Returns the command's exit code. The command also runs if DNS cannot be served. */
@@ -77,8 +79,8 @@ final class KeepDns {
                 var ports = new StandbyPorts(identity.node(), DataFiles.routingMode(config.dataDirectory()))) {
             // Loads the engine's upstream resolvers.
             var _ = engine.resolverDefaults();
-            long lastRunning = System.nanoTime();
-            while (System.nanoTime() - lastRunning < DAEMON_TIMEOUT.toNanos()) {
+            var deadline = Deadline.after(DAEMON_TIMEOUT);
+            while (!deadline.hasExpired()) {
                 var state = disk.read(identity.node())
                         .orElseThrow(() -> new IOException("the node has no saved state"))
                         .nodeState();
@@ -88,7 +90,7 @@ final class KeepDns {
                     Thread.sleep(HANDOVER_DELAY);
                 }
                 if (ensureStarted().isAlive()) {
-                    lastRunning = System.nanoTime();
+                    deadline = Deadline.after(DAEMON_TIMEOUT);
                 } else if (standby.daemonListens() && ports.daemonListens()) {
                     break;
                 }

@@ -201,6 +201,18 @@ class DirectionTest {
     }
 
     @Test
+    void onlyOneClassStartsProcesses() {
+        noClasses()
+                .that()
+                .doNotHaveFullyQualifiedName("io.stackctl.wire.process.Program")
+                .should()
+                .dependOnClassesThat()
+                .haveFullyQualifiedName(ProcessBuilder.class.getName())
+                .because("Program limits a child's time and output, and keeps private keys from it")
+                .check(Modules.CLASSES);
+    }
+
+    @Test
     void packagesFormNoCycle() {
         slices().matching("io.stackctl.(**)")
                 .should()

@@ -1,20 +1,24 @@
 package io.stackctl.node.io;
 
+import io.stackctl.wire.process.BoundedOutput;
+import io.stackctl.wire.process.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A child process on the host. Closing it kills it. It does not inherit the daemon's protection from the OOM killer. */
 public final class ChildProcess implements AutoCloseable {
-    private static final int MAX_MESSAGE_BYTES = 8 << 10;
+    private static final int MAX_MESSAGE_BYTES = 16 << 10;
     private static final int MAX_REPORTED_LINES = 3;
 
     /** Sets the score before the program starts, because rsync forks at once. */
@@ -22,10 +26,8 @@ public final class ChildProcess implements AutoCloseable {
 
     private final Process process;
 
-    @SuppressWarnings("JdkObsolete") // Two threads use it.
-    private final StringBuffer diagnosticOutput = new StringBuffer();
-
-    private final CompletableFuture<String> messages = new CompletableFuture<>();
+    private final BoundedOutput messages = new BoundedOutput(MAX_MESSAGE_BYTES);
+    private final CompletableFuture<Void> drained;
 
     /** How a program ended. {@code messages} is the beginning of its diagnostic output. */
     public record Result(int code, String messages) {
@@ -41,34 +43,35 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Starts a program whose stdout is data, to be read from {@link #output}. */
     public static ChildProcess startWithOutput(List<String> command) throws IOException {
-        return new ChildProcess(new ProcessBuilder(command), Map.of()).withOrdinaryOomScore();
+        return new ChildProcess(new Program(command), Map.of(), Process::getErrorStream).withOrdinaryOomScore();
     }
 
     /** Starts a program whose stdout is collected with its stderr as diagnostic output. */
     public static ChildProcess start(List<String> command) throws IOException {
-        return new ChildProcess(new ProcessBuilder(command).redirectErrorStream(true), Map.of()).withOrdinaryOomScore();
+        return new ChildProcess(new Program(command).allOutput(Redirect.PIPE), Map.of(), Process::getInputStream)
+                .withOrdinaryOomScore();
     }
 
     /** Like {@link #startWithOutput}, but the kernel kills the program if the calling platform thread or the daemon ends. */
     public static ChildProcess startTiedToThread(List<String> command, Path directory, Map<String, String> environment)
             throws IOException {
-        var builder = new ProcessBuilder("setpriv", "--pdeathsig", "KILL", "--", "/bin/sh", "-c", RESET_OOM_SCORE, "sh")
-                .directory(directory.toFile());
-        builder.command().addAll(command);
+        var tied = new ArrayList<>(
+                List.of("setpriv", "--pdeathsig", "KILL", "--", "/bin/sh", "-c", RESET_OOM_SCORE, "sh"));
+        tied.addAll(command);
         var variables = new HashMap<>(environment);
         variables.putIfAbsent("PATH", System.getenv().getOrDefault("PATH", "/usr/bin:/bin"));
-        return new ChildProcess(builder, variables);
+        return new ChildProcess(new Program(tied).directory(directory), variables, Process::getErrorStream);
     }
 
-    private ChildProcess(ProcessBuilder builder, Map<String, String> environment) throws IOException {
+    private ChildProcess(Program builder, Map<String, String> environment, Function<Process, InputStream> diagnostics)
+            throws IOException {
         // Clear the environment, so that variables such as TAR_OPTIONS cannot change the result. Use the C locale,
         // because callers parse the program's messages.
         builder.environment().clear();
         builder.environment().putAll(environment);
         builder.environment().put("LC_ALL", "C");
         this.process = builder.start();
-        var stream = builder.redirectErrorStream() ? process.getInputStream() : process.getErrorStream();
-        Thread.ofPlatform().daemon().name("volume-program").start(() -> collect(stream));
+        this.drained = Program.drain(diagnostics.apply(process), messages);
     }
 
     private ChildProcess withOrdinaryOomScore() {
@@ -80,24 +83,10 @@ public final class ChildProcess implements AutoCloseable {
         return this;
     }
 
-    private void collect(InputStream stream) {
-        try (stream) {
-            var buffer = new byte[MAX_MESSAGE_BYTES];
-            for (int length = stream.read(buffer); length > 0; length = stream.read(buffer)) {
-                if (diagnosticOutput.length() < MAX_MESSAGE_BYTES) {
-                    diagnosticOutput.append(new String(buffer, 0, length, StandardCharsets.UTF_8));
-                }
-            }
-        } catch (IOException _) {
-            // The program was killed.
-        } finally {
-            messages.complete(diagnosticOutput.toString());
-        }
-    }
-
     /** Returns the complete lines of diagnostic output that the program has printed so far. */
     public String diagnosticOutput() {
-        return diagnosticOutput.substring(0, diagnosticOutput.lastIndexOf("\n") + 1);
+        String text = messages.excerpt();
+        return text.substring(0, text.lastIndexOf("\n") + 1);
     }
 
     public InputStream output() {
@@ -113,12 +102,17 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     public Result await() throws InterruptedException {
-        return new Result(process.waitFor(), messages.join());
+        return result(process.waitFor());
     }
 
     /** Waits for the program to exit even if the thread is interrupted, so that cleanup can complete. */
     public Result join() {
-        return new Result(process.onExit().join().exitValue(), messages.join());
+        return result(process.onExit().join().exitValue());
+    }
+
+    private Result result(int code) {
+        drained.join();
+        return new Result(code, messages.excerpt());
     }
 
     @Override

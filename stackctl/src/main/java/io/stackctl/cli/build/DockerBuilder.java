@@ -1,6 +1,5 @@
 package io.stackctl.cli.build;
 
-import io.stackctl.cli.client.connection.DockerSsh;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -12,6 +11,7 @@ import io.stackctl.compose.model.Service;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class DockerBuilder {
 
     private static boolean hasBuildx(LocalEngine engine) throws InterruptedException {
         try {
-            engine.run(List.of("buildx", "version"), InputStream::readAllBytes);
+            engine.text(List.of("buildx", "version"));
             return true;
         } catch (IOException _) {
             return false;
@@ -105,7 +105,7 @@ final class DockerBuilder {
     }
 
     private String output(String... arguments) throws IOException, InterruptedException {
-        return new String(engine.run(List.of(arguments), InputStream::readAllBytes), StandardCharsets.UTF_8);
+        return engine.text(List.of(arguments));
     }
 
     /** Builds the image into the user's engine, under {@link BuildTarget#localNames}. */
@@ -234,10 +234,7 @@ final class DockerBuilder {
     private String run(
             BuildTarget target, String verb, List<String> arguments, Map<String, String> variables, String input)
             throws CommandException, InterruptedException {
-        var command = new ArrayList<>(List.of(engine.program()));
-        command.addAll(arguments);
-        var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().putAll(DockerSsh.environment(context.environment()));
+        var builder = engine.command(arguments).input(input).allOutput(Redirect.PIPE);
         builder.environment().putAll(variables);
         Process process;
         try {
@@ -246,7 +243,6 @@ final class DockerBuilder {
             throw failure(target, verb, "cannot run docker; install the Docker CLI on this host" + remoteEngineHint());
         }
         try {
-            Thread.ofVirtual().name("dockerfile").start(() -> writeInput(process, input));
             var tail = forward(process.getInputStream());
             int code = process.waitFor();
             if (code != 0) {
@@ -271,14 +267,6 @@ final class DockerBuilder {
         }
         return "\nNo local Docker Engine responds. To build on a server, set DOCKER_HOST="
                 + (context.host() instanceof HostAddress.Ssh ssh ? ssh.toString() : "ssh://USER@HOST");
-    }
-
-    private static void writeInput(Process process, String input) {
-        try (var stream = process.getOutputStream()) {
-            stream.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException _) {
-            // Docker exited early, and its exit code tells why.
-        }
     }
 
     private String forward(InputStream output) throws IOException {

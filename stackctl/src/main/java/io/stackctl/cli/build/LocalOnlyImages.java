@@ -7,8 +7,6 @@ import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,8 +80,7 @@ final class LocalOnlyImages {
         arguments.addAll(options);
         arguments.add(image);
         try {
-            return Optional.of(
-                    new String(engine.run(arguments, InputStream::readAllBytes), StandardCharsets.UTF_8).strip());
+            return Optional.of(engine.text(arguments).strip());
         } catch (IOException _) {
             return Optional.empty();
         }

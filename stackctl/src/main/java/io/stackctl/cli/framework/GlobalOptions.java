@@ -1,6 +1,7 @@
 package io.stackctl.cli.framework;
 
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.wire.process.Program;
 import io.stackctl.wire.tls.PemText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import picocli.CommandLine.ScopeType;
 public final class GlobalOptions {
     public static final String HOST_VARIABLE = "STACKCTL_HOST";
     public static final String CONTEXT_VARIABLE = "STACKCTL_CONTEXT";
-    public static final String CERTIFICATE_VARIABLE = "STACKCTL_CERTIFICATE";
+    public static final String CERTIFICATE_VARIABLE = Program.CERTIFICATE_VARIABLE;
 
     @Option(
             names = {"-H", "--host"},

@@ -1,14 +1,15 @@
 package io.stackctl.cli.framework;
 
 import io.stackctl.cli.client.RemoteCommand.Size;
+import io.stackctl.wire.process.Program;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Puts the user's terminal in raw mode for a remote process: every key, including Ctrl-C, is forwarded immediately, and
@@ -69,17 +70,11 @@ public final class RawTerminal implements AutoCloseable {
         var command = new ArrayList<>(List.of("stty"));
         command.addAll(List.of(arguments));
         try {
-            var stty = new ProcessBuilder(command)
-                    .redirectInput(new File("/dev/tty"))
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            if (!stty.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                stty.destroyForcibly();
-                return Optional.empty();
-            }
-            var text = new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
-            return stty.exitValue() == 0 ? Optional.of(text) : Optional.empty();
-        } catch (IOException unavailable) {
+            var stty = new Program(command)
+                    .input(Redirect.from(new File("/dev/tty")))
+                    .run(timeout, 4096);
+            return stty.code() == 0 ? Optional.of(stty.output().text().strip()) : Optional.empty();
+        } catch (IOException | TimeoutException unavailable) {
             return Optional.empty();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

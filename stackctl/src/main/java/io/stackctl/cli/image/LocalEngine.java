@@ -2,21 +2,25 @@ package io.stackctl.cli.image;
 
 import io.stackctl.cli.client.connection.DockerSsh;
 import io.stackctl.cli.client.connection.Programs;
+import io.stackctl.wire.ImageConfig;
+import io.stackctl.wire.process.BoundedOutput;
+import io.stackctl.wire.process.Program;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
 
 /** Runs the docker CLI, which knows how to reach the user's engine through contexts, TLS and SSH. */
 public record LocalEngine(Map<String, String> environment) {
     private static final int MAX_ERROR_BYTES = 4 << 10;
+    private static final int MAX_OUTPUT_BYTES = 2 * ImageConfig.MAX_BYTES;
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final String NOT_INSTALLED = "cannot run docker: install the Docker CLI on this host";
 
     /** Consumes the standard output. */
     public interface Output<T> {
@@ -27,41 +31,55 @@ public record LocalEngine(Map<String, String> environment) {
     static final class Failed extends IOException {
         private static final long serialVersionUID = 1;
 
-        Failed(String message) {
-            super(message);
+        Failed(int code, String errors) {
+            super(errors.isBlank() ? "docker exited with code " + code : errors.strip());
         }
     }
 
+    /** Runs a short command and returns its output. */
+    public String text(List<String> arguments) throws IOException, InterruptedException {
+        Program.Result result;
+        try {
+            result = command(arguments).run(TIMEOUT, MAX_OUTPUT_BYTES);
+        } catch (IOException missing) {
+            throw new IOException(NOT_INSTALLED, missing);
+        } catch (TimeoutException _) {
+            throw new IOException("docker did not respond within " + TIMEOUT.toMinutes() + " minutes");
+        }
+        if (result.code() != 0) {
+            throw new Failed(result.code(), result.errors());
+        }
+        return result.output().text();
+    }
+
+    /** Streams the output. There is no time limit, because an image can have any size. */
     public <T> T run(List<String> arguments, Output<T> output) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(program()));
-        command.addAll(arguments);
-        var builder = new ProcessBuilder(command);
-        builder.environment().putAll(DockerSsh.environment(environment));
         Process process;
         try {
-            process = builder.start();
+            process = command(arguments).input("").start();
         } catch (IOException missing) {
-            throw new IOException("cannot run docker: install the Docker CLI on this host", missing);
+            throw new IOException(NOT_INSTALLED, missing);
         }
         try {
-            process.getOutputStream().close();
-            var errors = new FutureTask<>(() -> {
-                var text = process.getErrorStream().readNBytes(MAX_ERROR_BYTES);
-                process.getErrorStream().transferTo(OutputStream.nullOutputStream());
-                return new String(text, StandardCharsets.UTF_8).strip();
-            });
-            Thread.ofPlatform().daemon().name("docker-errors").start(errors);
+            var errors = new BoundedOutput(MAX_ERROR_BYTES);
+            var drained = Program.drain(process.getErrorStream(), errors);
             var result = output.read(process.getInputStream());
-            int code = process.waitFor();
-            if (code != 0) {
-                throw new Failed(errors.get().isEmpty() ? "docker exited with code " + code : errors.get());
+            if (process.waitFor() != 0) {
+                drained.join();
+                throw new Failed(process.exitValue(), errors.excerpt());
             }
             return result;
-        } catch (ExecutionException failure) {
-            throw new IOException("cannot read the error message of docker", failure);
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    public Program command(List<String> arguments) throws InterruptedException {
+        var command = new ArrayList<>(List.of(program()));
+        command.addAll(arguments);
+        var docker = new Program(command);
+        docker.environment().putAll(DockerSsh.environment(environment));
+        return docker;
     }
 
     public String program() {
@@ -71,7 +89,7 @@ public record LocalEngine(Map<String, String> environment) {
     /** Whether the engine responds. */
     public boolean isReachable() throws InterruptedException {
         try {
-            run(List.of("version"), InputStream::readAllBytes);
+            text(List.of("version"));
             return true;
         } catch (IOException _) {
             return false;

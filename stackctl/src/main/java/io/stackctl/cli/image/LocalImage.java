@@ -25,8 +25,6 @@ final class LocalImage implements Closeable {
     /** With these storage drivers, an image's ID is its config digest. With containerd, it is that of a manifest. */
     private static final Set<String> CLASSIC_DRIVERS = Set.of("overlay2", "vfs");
 
-    private static final int MAX_DESCRIPTION_BYTES = 2 * ImageConfig.MAX_BYTES;
-
     private final LocalEngine engine;
     private final String name;
     private final JsonNode inspectJson;
@@ -71,13 +69,7 @@ final class LocalImage implements Closeable {
     }
 
     static JsonNode inspect(LocalEngine engine, String name) throws IOException, InterruptedException {
-        var json = engine.run(List.of("image", "inspect", "--", name), output -> {
-            var bytes = output.readNBytes(MAX_DESCRIPTION_BYTES);
-            if (output.read() >= 0) {
-                throw new IOException("its description exceeds " + (MAX_DESCRIPTION_BYTES >> 20) + " MiB");
-            }
-            return bytes;
-        });
+        var json = engine.text(List.of("image", "inspect", "--", name));
         try {
             return JsonMapper.shared().readTree(json).path(0);
         } catch (JacksonException invalid) {

@@ -23,7 +23,7 @@ final class Limits {
      */
     static final int MAX_PARALLEL_INSTALLS = 8;
 
-    /** How much of a step's output is read. */
+    /** A step that prints more than this fails. */
     static final int MAX_OUTPUT_BYTES = 1 << 20;
 
     /** The disk space needed for the engine, the package and its temporary copy. */

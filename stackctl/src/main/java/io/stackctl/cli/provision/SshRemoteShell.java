@@ -5,16 +5,15 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.client.connection.SshLogin;
 import io.stackctl.cli.framework.CommandException;
-import io.stackctl.cli.framework.FileErrors;
+import io.stackctl.wire.process.Program;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,34 +23,22 @@ final class SshRemoteShell implements RemoteShell {
 
     private final SshLogin login;
     private final HostAddress.Ssh address;
-    private final Path directory;
     private boolean sudo;
     private boolean loggedIn;
     private boolean groupsChanged;
 
-    private SshRemoteShell(SshLogin login, HostAddress.Ssh address, Path directory) {
+    private SshRemoteShell(SshLogin login, HostAddress.Ssh address) {
         this.login = login;
         this.address = address;
-        this.directory = directory;
     }
 
     static SshRemoteShell open(String program, HostAddress.Ssh address, Map<String, String> environment)
             throws CommandException, InterruptedException {
         var login = SshLogin.of(program, address, environment);
         login.renewIfDead();
-        SshRemoteShell server;
-        try {
-            server = new SshRemoteShell(login, address, Files.createTempDirectory("ssh"));
-        } catch (IOException failure) {
-            throw CommandException.error("cannot create a temporary directory: " + FileErrors.reason(failure));
-        }
-        try {
-            server.logIn();
-            return server;
-        } catch (CommandException | InterruptedException failure) {
-            server.close();
-            throw failure;
-        }
+        var server = new SshRemoteShell(login, address);
+        server.logIn();
+        return server;
     }
 
     private void logIn() throws CommandException, InterruptedException {
@@ -113,48 +100,22 @@ final class SshRemoteShell implements RemoteShell {
         InputStream open() throws IOException;
     }
 
-    /**
-     * Runs a remote command. Its output goes to files, because ssh's background ControlMaster process may inherit a
-     * pipe and keep it open.
-     */
     private String execute(List<String> arguments, Input input) throws CommandException, InterruptedException {
         try (var source = input.open()) {
-            var process = new ProcessBuilder(command(arguments))
-                    .redirectOutput(directory.resolve("output").toFile())
-                    .redirectError(directory.resolve("errors").toFile())
-                    .start();
-            try {
-                Thread.ofPlatform().daemon().name("ssh-input").start(() -> feed(source, process));
-                if (!process.waitFor(Limits.STEP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                    throw error("no result after " + Limits.STEP_TIMEOUT.toMinutes() + " minutes");
-                }
-            } finally {
-                process.destroy();
-            }
-            if (process.exitValue() != 0) {
+            var ssh = new Program(command(arguments)).input(source).stopGracefully();
+            var result = ssh.run(Limits.STEP_TIMEOUT, Limits.MAX_OUTPUT_BYTES);
+            if (result.code() != 0) {
                 // Cloud images explain on stdout why they refuse a login as root.
-                var errors = (read("errors") + (loggedIn ? "" : read("output")))
+                var errors = (result.errors() + (loggedIn ? "" : result.output().excerpt()))
                         .replace("\r", "")
                         .strip();
-                throw error(errors.isEmpty() ? "ssh exited with code " + process.exitValue() : errors);
+                throw error(errors.isEmpty() ? "ssh exited with code " + result.code() : errors);
             }
-            return read("output");
+            return result.output().text();
+        } catch (TimeoutException _) {
+            throw error("no result after " + Limits.STEP_TIMEOUT.toMinutes() + " minutes");
         } catch (IOException failure) {
             throw error(String.valueOf(failure.getMessage()));
-        }
-    }
-
-    private static void feed(InputStream source, Process process) {
-        try (var input = process.getOutputStream()) {
-            source.transferTo(input);
-        } catch (IOException _) {
-            // A failed write shows up in the exit code or as a checksum mismatch.
-        }
-    }
-
-    private String read(String name) throws IOException {
-        try (var file = Files.newInputStream(directory.resolve(name))) {
-            return new String(file.readNBytes(Limits.MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
         }
     }
 
@@ -176,12 +137,6 @@ final class SshRemoteShell implements RemoteShell {
             if (groupsChanged) {
                 login.renew();
             }
-            for (var name : List.of("output", "errors")) {
-                Files.deleteIfExists(directory.resolve(name));
-            }
-            Files.delete(directory);
-        } catch (IOException _) {
-            // Cleanup is best effort.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

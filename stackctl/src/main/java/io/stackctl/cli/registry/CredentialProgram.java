@@ -2,16 +2,16 @@ package io.stackctl.cli.registry;
 
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.Limits;
+import io.stackctl.wire.process.Program;
 import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
@@ -39,20 +39,13 @@ final class CredentialProgram {
     /** Returns the credentials for a server, or empty if the helper has none. */
     Optional<RegistryAuth> get(String server) throws CommandException, InterruptedException {
         try {
-            var command = new ProcessBuilder(findExecutable(), "get").redirectError(ProcessBuilder.Redirect.INHERIT);
-            command.environment().putAll(environment);
-            var process = command.start();
-            try {
-                var response = new FutureTask<>(() -> exchange(process, server));
-                Thread.ofVirtual().name(program).start(response);
-                var text = response.get(Limits.CREDENTIAL_HELPER_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-                return read(server, process.exitValue(), text);
-            } finally {
-                process.destroyForcibly();
-            }
+            var helper = new Program(List.of(findExecutable(), "get")).errors(Redirect.INHERIT);
+            helper.environment().putAll(environment);
+            var result = helper.input(server + "\n").run(Limits.CREDENTIAL_HELPER_TIMEOUT, Limits.MAX_CREDENTIAL_BYTES);
+            return read(server, result.code(), result.output().text());
         } catch (TimeoutException timeout) {
             throw error(server, "no response within " + Limits.CREDENTIAL_HELPER_TIMEOUT.toSeconds() + " s");
-        } catch (ExecutionException | IOException failure) {
+        } catch (IOException failure) {
             throw error(server, "cannot run the helper");
         }
     }
@@ -67,18 +60,6 @@ final class CredentialProgram {
         }
         throw CommandException.error("Docker's config.json uses the credential helper " + program
                 + ", which is not in the PATH: install it, or remove it from config.json and run docker login again");
-    }
-
-    /** Sends the server name and returns the response once the helper has exited. */
-    private static String exchange(Process process, String server) throws IOException, InterruptedException {
-        try (var input = process.getOutputStream()) {
-            input.write((server + "\n").getBytes(StandardCharsets.UTF_8));
-        } catch (IOException closedInput) {
-            // The helper exited without reading its input; its output has the reason.
-        }
-        var response = process.getInputStream().readNBytes(Limits.MAX_CREDENTIAL_BYTES);
-        process.waitFor();
-        return new String(response, StandardCharsets.UTF_8);
     }
 
     private Optional<RegistryAuth> read(String server, int code, String response) throws CommandException {

@@ -3,8 +3,9 @@ package io.stackctl.node.agent.lease;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.view.TaskAssignment;
-import java.io.File;
+import io.stackctl.wire.process.Program;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -124,10 +125,7 @@ public final class LeaseGuards {
     }
 
     private void start(TaskKey task, List<String> command) {
-        var builder = new ProcessBuilder(command)
-                .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        var builder = new Program(command).input("").allOutput(Redirect.DISCARD);
         builder.environment().put("GUARD", SCRIPT);
         try {
             Files.createDirectories(directory);

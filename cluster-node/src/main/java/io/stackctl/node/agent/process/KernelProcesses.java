@@ -1,11 +1,14 @@
 package io.stackctl.node.agent.process;
 
 import io.stackctl.node.docker.ContainerState;
+import io.stackctl.wire.process.Program;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads process information from {@code /proc}. */
@@ -95,9 +98,8 @@ public final class KernelProcesses implements Processes {
     public void hangUp(String container, long pid) {
         try {
             if (!container.isEmpty() && pid > 0 && belongsTo(directory(pid), container)) {
-                var _ = new ProcessBuilder("/bin/sh", "-c", "kill -s HUP \"$0\"", Long.toString(pid))
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                var _ = new Program(List.of("/bin/sh", "-c", "kill -s HUP \"$0\"", Long.toString(pid)))
+                        .allOutput(Redirect.DISCARD)
                         .start();
             }
         } catch (IOException ended) {

@@ -1,7 +1,10 @@
 package io.stackctl.node.dataplane.tunnel;
 
+import io.stackctl.wire.process.Program;
+import io.stackctl.wire.retry.Deadline;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +39,7 @@ final class Coprocess {
     private final Duration idleTimeout;
     private Optional<Running> running = Optional.empty();
     private int batches;
-    private long usedAt;
+    private Deadline idleDeadline = Deadline.expired();
 
     /**
      * Does not start the process yet.
@@ -78,7 +81,7 @@ final class Coprocess {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted");
         } finally {
-            usedAt = System.nanoTime();
+            idleDeadline = Deadline.after(idleTimeout);
             if (!responded) {
                 stop();
             }
@@ -87,7 +90,7 @@ final class Coprocess {
 
     private void start() throws IOException {
         stop();
-        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        var builder = new Program(command).allOutput(Redirect.PIPE);
         // Some programs would write a history file to the home directory.
         builder.environment().put("HOME", "/dev/null");
         var started = new Running(builder.start());
@@ -110,7 +113,7 @@ final class Coprocess {
         if (!running.equals(Optional.of(process))) {
             return;
         }
-        var remaining = idleTimeout.minusNanos(System.nanoTime() - usedAt);
+        var remaining = idleDeadline.remaining();
         if (remaining.isPositive()) {
             scheduleIdleStop(process, remaining);
         } else {

@@ -1,8 +1,7 @@
 package io.stackctl.node.dataplane.tunnel;
 
+import io.stackctl.wire.process.Program;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,8 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Runs a host networking program such as {@code ip}. Many changes share one process. */
 public final class HostProgram {
@@ -23,6 +21,7 @@ public final class HostProgram {
     private static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("stackctl.host-program-seconds", 10));
 
     private static final int MAX_OUTPUT_LENGTH = 500;
+    private static final int MAX_LISTING_BYTES = 64 << 20;
 
     /** A long-running process is stopped after this much time without a change. */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
@@ -152,18 +151,19 @@ public final class HostProgram {
      * @throws IOException if it fails or times out; the message includes its output
      */
     public String run(String input, String... arguments) throws IOException {
-        return executeChecked(input, arguments).allOutput();
+        var result = executeChecked(input, arguments);
+        return result.output().text() + result.errors();
     }
 
     /** Like {@link #run}, but returns only standard output, so that warnings cannot corrupt a long listing. */
     public String list(String... arguments) throws IOException {
-        return executeChecked("", arguments).output();
+        return executeChecked("", arguments).output().text();
     }
 
-    private Result executeChecked(String input, String... arguments) throws IOException {
+    private Program.Result executeChecked(String input, String... arguments) throws IOException {
         var result = execute(input, arguments);
         if (result.code() != 0) {
-            throw commandFailed(result.allOutput(), String.join(" ", arguments));
+            throw commandFailed(result.output().excerpt() + result.errors(), String.join(" ", arguments));
         }
         return result;
     }
@@ -174,52 +174,16 @@ public final class HostProgram {
                 + output.substring(0, Math.min(output.length(), MAX_OUTPUT_LENGTH)));
     }
 
-    private record Result(int code, String output, String errorOutput) {
-        String allOutput() {
-            return output + errorOutput;
-        }
-    }
-
-    private Result execute(String input, String... arguments) throws IOException {
+    private Program.Result execute(String input, String... arguments) throws IOException {
         var command = new ArrayList<>(commandLine);
         command.addAll(List.of(arguments));
-        var process = new ProcessBuilder(command).start();
-        // Use all pipes concurrently, because a full pipe would block the other side.
-        Thread.startVirtualThread(() -> write(process, input));
-        var output = readAsync(process.getInputStream());
-        var errorOutput = readAsync(process.getErrorStream());
         try {
-            if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                process.destroyForcibly();
-                throw new IOException(name() + " timed out after " + TIMEOUT.toSeconds() + " s");
-            }
-            return new Result(process.exitValue(), output.join(), errorOutput.join());
+            return new Program(command).input(input).run(TIMEOUT, MAX_LISTING_BYTES);
+        } catch (TimeoutException _) {
+            throw new IOException(name() + " timed out after " + TIMEOUT.toSeconds() + " s");
         } catch (InterruptedException _) {
-            process.destroyForcibly();
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while running " + name());
-        }
-    }
-
-    private static void write(Process process, String input) {
-        try (var stream = process.getOutputStream()) {
-            stream.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException _) {
-            // The process exited before reading all input; its output gives the reason.
-        }
-    }
-
-    private static CompletableFuture<String> readAsync(InputStream stream) {
-        var text = new CompletableFuture<String>();
-        Thread.startVirtualThread(() -> text.complete(read(stream)));
-        return text;
-    }
-
-    private static String read(InputStream stream) {
-        try (stream) {
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException failure) {
-            return String.valueOf(failure.getMessage());
         }
     }
 

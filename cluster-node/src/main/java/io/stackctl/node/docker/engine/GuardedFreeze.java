@@ -2,10 +2,14 @@ package io.stackctl.node.docker.engine;
 
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.wire.process.Program;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Freezes a container without the engine. A guard process thaws it when its time is up or the daemon dies. */
@@ -22,26 +26,24 @@ final class GuardedFreeze implements ContainerRuntime.Pause {
     private static final int POLLS_PER_REQUEST = 100;
 
     private final Freezer freezer;
-    private final long deadline;
+    private final Deadline deadline;
     private final Process guard;
     private boolean closed;
 
     private GuardedFreeze(Freezer freezer, Duration limit) throws IOException {
         this.freezer = freezer;
-        this.deadline = System.nanoTime() + limit.toNanos();
+        this.deadline = Deadline.after(limit);
         // A timeout of zero would never expire.
         String seconds = BigDecimal.valueOf(Math.max(1, limit.toMillis()), 3).toPlainString();
-        this.guard = new ProcessBuilder(
-                        "setsid",
-                        "sh",
-                        "-c",
-                        GUARD_SCRIPT,
-                        seconds,
-                        freezer.thawedValue(),
-                        freezer.file().toString())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        var command = List.of(
+                "setsid",
+                "sh",
+                "-c",
+                GUARD_SCRIPT,
+                seconds,
+                freezer.thawedValue(),
+                freezer.file().toString());
+        this.guard = new Program(command).allOutput(Redirect.DISCARD).start();
     }
 
     /** Returns when the container is frozen, or the limit has passed. */
@@ -77,7 +79,7 @@ final class GuardedFreeze implements ContainerRuntime.Pause {
 
     @Override
     public boolean hasExpired() {
-        return System.nanoTime() - deadline >= 0;
+        return deadline.hasExpired();
     }
 
     @Override

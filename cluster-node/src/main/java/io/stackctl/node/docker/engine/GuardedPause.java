@@ -4,8 +4,10 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
+import io.stackctl.wire.process.Program;
 import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -87,10 +89,7 @@ final class GuardedPause implements ContainerRuntime.Pause {
                     GuardedPause.class.getName(),
                     engine.toString()));
             command.addAll(containers);
-            return new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+            return new Program(command).allOutput(Redirect.DISCARD).start();
         } catch (IOException failure) {
             throw new RuntimeFailure(
                     RuntimeFailure.Kind.REFUSED,

@@ -1,10 +1,11 @@
 package io.stackctl.node.docker.mount;
 
 import io.stackctl.node.docker.EngineLimits;
+import io.stackctl.wire.process.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Runs {@code mount} and {@code umount}. */
 final class MountCommand {
@@ -20,20 +21,13 @@ final class MountCommand {
 
     /** Runs a command and returns its error output, or an empty string on success. */
     static String run(String... command) throws IOException {
-        var process =
-                new ProcessBuilder(List.of(command)).redirectErrorStream(true).start();
-        process.getOutputStream().close();
         try {
-            if (!process.waitFor(EngineLimits.MOUNT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                process.destroyForcibly();
-                return command[0] + " timed out";
-            }
-            var output = new String(process.getInputStream().readNBytes(4096), StandardCharsets.UTF_8).strip();
-            return process.exitValue() == 0
-                    ? ""
-                    : output.isEmpty() ? "exited with code " + process.exitValue() : output;
+            var result = new Program(List.of(command)).allOutput(Redirect.PIPE).run(EngineLimits.MOUNT_TIMEOUT, 4096);
+            var output = result.output().excerpt().strip();
+            return result.code() == 0 ? "" : output.isEmpty() ? "exited with code " + result.code() : output;
+        } catch (TimeoutException _) {
+            return command[0] + " timed out";
         } catch (InterruptedException _) {
-            process.destroyForcibly();
             Thread.currentThread().interrupt();
             return command[0] + " was interrupted";
         }

@@ -1,7 +1,8 @@
 package io.stackctl.cli.client.connection;
 
 import io.stackctl.cli.client.connection.ClusterException.Reason;
-import java.io.ByteArrayOutputStream;
+import io.stackctl.wire.process.BoundedOutput;
+import io.stackctl.wire.process.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,7 +12,6 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ public final class SshConnection implements AutoCloseable {
     }
 
     private SshProcess startSsh() throws ClusterException, IOException, InterruptedException {
-        var process = new ProcessBuilder(command).start();
+        var process = new Program(command).start();
         synchronized (this) {
             processes.add(process);
         }
@@ -105,8 +105,9 @@ public final class SshConnection implements AutoCloseable {
 
     private SshProcess awaitDaemon(Process process) throws ClusterException, IOException, InterruptedException {
         var output = new PushbackInputStream(process.getInputStream(), ServerPreface.HEADER_BYTES);
-        var errors = new ByteArrayOutputStream();
-        var errorReader = Thread.ofPlatform().daemon().name("ssh-errors").start(() -> readErrors(process, errors));
+        var errors = new BoundedOutput(Limits.MAX_SSH_TEXT_BYTES);
+        // ssh does not inherit stderr, because its master would keep the user's pipeline open.
+        var drained = Program.drain(process.getErrorStream(), showErrors ? System.err : errors);
         var received = new CompletableFuture<ServerPreface>();
         Thread.ofVirtual().name("ssh-preface").start(() -> received.complete(ServerPreface.find(output)));
         var preface = await(received, process);
@@ -118,8 +119,9 @@ public final class SshConnection implements AutoCloseable {
         }
         if (preface.outcome() == ServerPreface.Outcome.CLOSED) {
             process.waitFor(1, TimeUnit.SECONDS);
-            var _ = errorReader.join(Limits.CLOSE_TIMEOUT);
-            var printed = (preface.skipped() + "\n" + errors.toString(StandardCharsets.UTF_8))
+            drained.completeOnTimeout(null, Limits.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+            var printed = (preface.skipped() + "\n" + errors.excerpt())
                     .replace("\r", "")
                     .strip();
             if (!process.isAlive() && process.exitValue() == NOT_FOUND) {
@@ -137,23 +139,6 @@ public final class SshConnection implements AutoCloseable {
                             + (printed.isEmpty() ? "" : "; it printed: " + printed));
         }
         return new SshProcess(process, output);
-    }
-
-    /** ssh does not inherit stderr, because its master would keep the user's pipeline open. */
-    private void readErrors(Process process, ByteArrayOutputStream errors) {
-        var bytes = new byte[Limits.COPY_BUFFER_BYTES];
-        var stream = process.getErrorStream();
-        try {
-            for (int count = stream.read(bytes); count >= 0; count = stream.read(bytes)) {
-                if (showErrors) {
-                    System.err.write(bytes, 0, count);
-                } else if (errors.size() < Limits.MAX_SSH_TEXT_BYTES) {
-                    errors.write(bytes, 0, count);
-                }
-            }
-        } catch (IOException _) {
-            // ssh was stopped.
-        }
     }
 
     private static ServerPreface await(CompletableFuture<ServerPreface> received, Process process)

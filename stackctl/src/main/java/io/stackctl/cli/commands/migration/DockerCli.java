@@ -1,15 +1,12 @@
 package io.stackctl.cli.commands.migration;
 
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.wire.process.Program;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -62,46 +59,27 @@ final class DockerCli {
         var command = new ArrayList<>(List.of("docker"));
         command.addAll(connectionFlags);
         command.addAll(arguments);
-        var builder = new ProcessBuilder(command);
+        var builder = new Program(command);
         builder.environment().putAll(environment);
         // Docker rejects these variables in combination with --host or --context.
         builder.environment().keySet().removeAll(List.of("DOCKER_HOST", "DOCKER_CONTEXT"));
         var name = "docker " + String.join(" ", arguments.subList(0, Math.min(2, arguments.size())));
+        Program.Result result;
         try {
-            var process = builder.start();
-            try {
-                process.getOutputStream().close();
-                var output = reader(process.getInputStream(), Limits.MAX_OUTPUT_BYTES);
-                var errors = reader(process.getErrorStream(), Limits.MAX_ERROR_BYTES);
-                var stdout = output.get(Limits.COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-                var stderr = errors.get(Limits.COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-                if (process.waitFor() != 0) {
-                    throw CommandException.error(name + ": " + new String(stderr, StandardCharsets.UTF_8).strip());
-                }
-                return stdout;
-            } finally {
-                process.destroyForcibly();
-            }
+            result = builder.run(Limits.COMMAND_TIMEOUT, Limits.MAX_OUTPUT_BYTES);
         } catch (IOException missing) {
             throw CommandException.error(
                     "cannot run docker, which is needed to reach the old swarm: install the Docker CLI on this host");
         } catch (TimeoutException timeout) {
             throw CommandException.error(name + ": no response within " + Limits.COMMAND_TIMEOUT.toSeconds() + " s");
-        } catch (ExecutionException failure) {
-            var cause = failure.getCause() == null ? failure : failure.getCause();
-            throw CommandException.error(name + ": " + cause.getMessage());
         }
-    }
-
-    private static FutureTask<byte[]> reader(InputStream stream, int limit) {
-        var task = new FutureTask<>(() -> {
-            var content = stream.readNBytes(limit);
-            if (stream.read() >= 0) {
-                throw new IOException("output exceeds " + limit + " bytes");
-            }
-            return content;
-        });
-        Thread.ofVirtual().name("docker-output").start(task);
-        return task;
+        if (result.code() != 0) {
+            throw CommandException.error(name + ": " + result.errors().strip());
+        }
+        try {
+            return result.output().bytes();
+        } catch (IOException truncated) {
+            throw CommandException.error(name + ": " + truncated.getMessage());
+        }
     }
 }

@@ -20,7 +20,4 @@ final class Limits {
 
     /** The maximum size of a command's output in bytes, enough for a hundred maximum-size configs in base64. */
     static final int MAX_OUTPUT_BYTES = 160 << 20;
-
-    /** The maximum size of a command's error output, in bytes. */
-    static final int MAX_ERROR_BYTES = 1 << 20;
 }

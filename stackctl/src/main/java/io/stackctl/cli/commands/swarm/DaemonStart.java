@@ -7,9 +7,11 @@ import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.FileErrors;
-import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.wire.PastedSecrets;
+import io.stackctl.wire.process.Program;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -55,12 +57,9 @@ final class DaemonStart {
                         log, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }
             long logOffset = Files.size(log);
-            var builder = new ProcessBuilder(command(program));
-            // The variable can hold a private key, which must not outlive the job in the daemon's environment.
-            builder.environment().remove(GlobalOptions.CERTIFICATE_VARIABLE);
-            var process = builder.redirectInput(new java.io.File("/dev/null"))
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .redirectErrorStream(true)
+            var process = new Program(command(program))
+                    .input("")
+                    .allOutput(Redirect.appendTo(log.toFile()))
                     .start();
             context.printNotice("starting the daemon (process " + process.pid() + ", log in " + log + ")");
             return await(process, new DaemonLog(log, logOffset));
@@ -95,8 +94,8 @@ final class DaemonStart {
     }
 
     private ClusterClient await(Process process, DaemonLog log) throws CommandException, InterruptedException {
-        long deadline = System.nanoTime() + Limits.DAEMON_START_TIMEOUT.toNanos();
-        while (System.nanoTime() < deadline) {
+        var deadline = Deadline.after(Limits.DAEMON_START_TIMEOUT);
+        while (!deadline.hasExpired()) {
             try {
                 return awaitStatus();
             } catch (ClusterException notYet) {

@@ -1,0 +1,5 @@
+/** Child processes of the daemon and the CLI. */
+@NullMarked
+package io.stackctl.wire.process;
+
+import org.jspecify.annotations.NullMarked;
