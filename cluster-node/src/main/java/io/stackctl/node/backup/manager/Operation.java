@@ -21,6 +21,7 @@ import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.wire.proto.BackupProgress;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.ExecOutput;
+import io.stackctl.wire.retry.Deadline;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -146,15 +147,15 @@ record Operation(Publisher publisher, LeaderTerm term, Optional<ClientProgress> 
     }
 
     void await(BooleanSupplier condition, String timeoutMessage) throws StatusException, InterruptedException {
-        long deadline = System.nanoTime() + BackupLimits.TASK_STOP_TIMEOUT.toNanos();
+        var deadline = Deadline.after(BackupLimits.TASK_STOP_TIMEOUT);
         while (!condition.getAsBoolean()) {
             sleepBeforeNextPoll(deadline, timeoutMessage);
         }
     }
 
-    void sleepBeforeNextPoll(long deadline, String timeoutMessage) throws StatusException, InterruptedException {
+    void sleepBeforeNextPoll(Deadline deadline, String timeoutMessage) throws StatusException, InterruptedException {
         check();
-        if (System.nanoTime() - deadline > 0) {
+        if (deadline.hasExpired()) {
             throw Refusals.refused(timeoutMessage);
         }
         TimeUnit.NANOSECONDS.sleep(BackupLimits.POLL_INTERVAL.toNanos());

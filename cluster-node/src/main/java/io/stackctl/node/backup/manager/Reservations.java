@@ -6,6 +6,7 @@ import io.stackctl.backup.BackupSource;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.node.volume.manager.ReservationTable;
+import io.stackctl.wire.retry.Deadline;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
@@ -123,7 +124,7 @@ final class Reservations extends ReservationTable<Reservations.LockSet> {
     /** Waits for the locks. Only an admin learns the names of volumes and services other than those in {@code locks}. */
     Reservation<LockSet> reserve(LockSet locks, Operation operation, boolean admin)
             throws StatusException, InterruptedException {
-        long deadline = System.nanoTime() + BackupLimits.QUEUE_TIMEOUT.toNanos();
+        var deadline = Deadline.after(BackupLimits.QUEUE_TIMEOUT);
         List<String> repositories = operation.existing(locks.repositories());
         String reported = "another backup operation";
         var reservation = tryReserve(locks);

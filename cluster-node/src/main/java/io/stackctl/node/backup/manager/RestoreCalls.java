@@ -24,6 +24,7 @@ import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.proto.CancelRestoreRequest;
 import io.stackctl.wire.proto.RestoreBackupRequest;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -118,12 +119,12 @@ record RestoreCalls(
             access().requireVolumeAccess(copy.name());
         }
         ticket.stopping().report(operation);
-        long retriesEnd = System.nanoTime() + BackupLimits.RESTORE_RETRY_TIMEOUT.toNanos();
-        long deadline = System.nanoTime() + BackupLimits.RESTORE_TIMEOUT.toNanos();
+        var retriesEnd = Deadline.after(BackupLimits.RESTORE_RETRY_TIMEOUT);
+        var deadline = Deadline.after(BackupLimits.RESTORE_TIMEOUT);
         for (var left = ticket.unfinished(operation.state());
                 !left.isEmpty();
                 left = ticket.unfinished(operation.state())) {
-            if (System.nanoTime() - retriesEnd > 0) {
+            if (retriesEnd.hasExpired()) {
                 requireProgress(left);
             }
             operation.sleepBeforeNextPoll(deadline, "the restore is still running; see `stackctl backup status`");

@@ -3,6 +3,7 @@ package io.stackctl.node.backup.manager;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.cluster.LocalVolume.Restore;
 import io.stackctl.wire.retry.Backoff;
+import io.stackctl.wire.retry.Deadline;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,21 +22,20 @@ final class RestoreRetries {
         }
     }
 
-    private record Attempts(int count, long nextNanos) {}
+    private record Attempts(int count, Deadline next) {}
 
     private final Map<GroupId, Attempts> attempts = new HashMap<>();
 
     boolean isDue(List<PlannedRestore> group) {
         Attempts previous = attempts.get(GroupId.of(group));
-        return previous == null || System.nanoTime() - previous.nextNanos() >= 0;
+        return previous == null || previous.next().hasExpired();
     }
 
     void recordAttempt(List<PlannedRestore> group) {
         GroupId id = GroupId.of(group);
         Attempts previous = attempts.get(id);
         int count = previous == null ? 1 : previous.count() + 1;
-        attempts.put(
-                id, new Attempts(count, System.nanoTime() + BACKOFF.after(count).toNanos()));
+        attempts.put(id, new Attempts(count, Deadline.after(BACKOFF.after(count))));
     }
 
     void forgetAllExcept(List<List<PlannedRestore>> groups) {

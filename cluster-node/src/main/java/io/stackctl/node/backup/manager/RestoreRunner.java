@@ -28,6 +28,7 @@ import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.VolumeCommand;
 import io.stackctl.wire.proto.VolumeRestore;
+import io.stackctl.wire.retry.Deadline;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -251,7 +252,7 @@ record RestoreRunner(
     private void swap(Downloads downloads, List<NodeCall> calls, RequestId commit)
             throws StatusException, InterruptedException {
         var detached = operation.withoutClient();
-        long deadline = System.nanoTime() + BackupLimits.TASK_STOP_TIMEOUT.toNanos();
+        var deadline = Deadline.after(BackupLimits.TASK_STOP_TIMEOUT);
         while (!RestoreOperations.tasksYetToStop(operation.state(), restores).isEmpty()) {
             requireNotCanceled();
             detached.sleepBeforeNextPoll(deadline, "the tasks of " + describeVolumes() + " did not stop in time");

@@ -12,6 +12,7 @@ import io.stackctl.rollout.StartWatch;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeUsers;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +44,7 @@ final class RestoredServices {
                 }
             }
         }
-        long deadline = System.nanoTime() + BackupLimits.SERVICE_START_TIMEOUT.toNanos();
+        var deadline = Deadline.after(BackupLimits.SERVICE_START_TIMEOUT);
         while (!pending.isEmpty()) {
             operation.sleepBeforeNextPoll(deadline, failure(pending.first(), "it did not start and stay up in time"));
             ClusterState state = operation.state();

@@ -2,6 +2,7 @@ package io.stackctl.node.backup.restic;
 
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.wire.proto.ResticAccess;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -342,14 +343,14 @@ public final class Restic {
     private ResticProcess.Exit<String> runWithLock(
             ResticProcess process, List<String> arguments, ResticProcess.Parser<String> parser)
             throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + limits.lock().toNanos();
+        var deadline = Deadline.after(limits.lock());
         for (boolean first = true; ; first = false) {
             var exit = process.attempt(arguments, parser);
             int code = exit.result().code();
             if (code == 0
                     || code == EXIT_INCOMPLETE
                     || ResticFailure.of(access, exit.result()).reason() != ResticFailure.Reason.LOCKED
-                    || (!first && System.nanoTime() - deadline > 0)) {
+                    || (!first && deadline.hasExpired())) {
                 return exit;
             }
             if (!first) {

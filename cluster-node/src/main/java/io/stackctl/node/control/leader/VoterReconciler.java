@@ -5,6 +5,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.Quorum;
 import io.stackctl.node.store.StoreLimits;
+import io.stackctl.wire.retry.Deadline;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +32,7 @@ public final class VoterReconciler implements AutoCloseable {
     private final Supplier<Optional<Quorum>> quorum;
     private final Set<Peer> failedToCatchUp = new HashSet<>();
     private final Thread thread;
-    private long nextTransferAt = System.nanoTime();
+    private Deadline nextTransferAt = Deadline.expired();
 
     public VoterReconciler(Peer self, States states, BooleanSupplier isLeader, Supplier<Optional<Quorum>> quorum) {
         this.self = self;
@@ -92,8 +93,8 @@ public final class VoterReconciler implements AutoCloseable {
      */
     private void transferLeadership(ClusterState state, Quorum group) throws InterruptedException {
         var successor = VoterPlan.successor(state, group.responsiveVoters(), self);
-        if (successor.isPresent() && System.nanoTime() - nextTransferAt >= 0) {
-            nextTransferAt = System.nanoTime() + LeaderLimits.LEADERSHIP_TRANSFER_INTERVAL.toNanos();
+        if (successor.isPresent() && nextTransferAt.hasExpired()) {
+            nextTransferAt = Deadline.after(LeaderLimits.LEADERSHIP_TRANSFER_INTERVAL);
             LOG.warn("this node's disk is full; transferring leadership to {}", successor.get());
             group.transferLeadership(successor.get(), StoreLimits.LEADERSHIP_TRANSFER_TIMEOUT);
         }

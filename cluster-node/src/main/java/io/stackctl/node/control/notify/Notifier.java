@@ -9,6 +9,7 @@ import io.stackctl.node.control.leader.LeaderJobs;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.problem.NotificationQueue;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -104,7 +105,7 @@ public final class Notifier implements AutoCloseable {
 
     /** Sends one heartbeat, and waits until the next is due. */
     private void sendHeartbeat(Webhook webhook) throws InterruptedException {
-        long startedAt = System.nanoTime();
+        var nextHeartbeat = Deadline.after(limits.heartbeatInterval());
         String previousError = webhook.deliveries().error();
         // The write comes first, because it proves that a quorum still accepts changes from this leader.
         if (!recordHeartbeat(webhook, previousError) || !isConfigured(webhook)) {
@@ -116,7 +117,7 @@ public final class Notifier implements AutoCloseable {
             failure.ifPresent(_ -> LOG.warn("cannot send a heartbeat to webhook {}: {}", webhook.name(), error));
             var _ = recordHeartbeat(webhook, error);
         }
-        while (System.nanoTime() - startedAt < limits.heartbeatInterval().toNanos() && isConfigured(webhook)) {
+        while (!nextHeartbeat.hasExpired() && isConfigured(webhook)) {
             pause();
         }
     }
@@ -176,13 +177,12 @@ public final class Notifier implements AutoCloseable {
                         (stored, _) -> NotificationQueue.recordAttempt(stored, notification.id(), failure, at))) {
             pause();
         }
-        long due = System.nanoTime()
-                + (failures == 0 ? 0 : limits.retryDelay(failures).toNanos());
+        var due = failures == 0 ? Deadline.expired() : Deadline.after(limits.retryDelay(failures));
         do {
             pause();
             // Stop waiting if the queue has changed: a webhook that replaces this one under the same name must not wait
             // for the old one's retry delay.
-        } while (System.nanoTime() - due < 0 && isFirstInQueue(name, notification));
+        } while (!due.hasExpired() && isFirstInQueue(name, notification));
     }
 
     private Optional<Webhook.Notification> firstQueued(String name) {

@@ -2,6 +2,7 @@ package io.stackctl.node.dataplane.tunnel;
 
 import io.stackctl.cluster.Vxlan;
 import io.stackctl.node.limits.PollIntervals;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.NetworkInterface;
@@ -72,7 +73,7 @@ final class WireguardDevice {
     private Optional<WireguardKey> key = Optional.empty();
     private String lastError = "";
     private int port;
-    private long nextCheck = System.nanoTime();
+    private Deadline nextCheck = Deadline.expired();
 
     /** Peer addresses by public key; empty while the kernel's configuration is unknown. */
     private Optional<Map<String, String>> peers = Optional.empty();
@@ -84,13 +85,13 @@ final class WireguardDevice {
 
     /** Returns this node's public key, or empty if the node has no WireGuard. */
     Optional<String> publicKey(HostProgram ip) {
-        if (key.isEmpty() && System.nanoTime() - nextCheck >= 0) {
+        if (key.isEmpty() && nextCheck.hasExpired()) {
             wg = wg.or(() -> HostProgram.find("wg"));
             try {
                 var existing = wg.isPresent() && isOurs() ? readExistingKey(wg.get()) : Optional.<WireguardKey>empty();
                 key = wg.isEmpty() || existing.isPresent() ? existing : Optional.of(generateKey(ip));
             } catch (IOException failure) {
-                nextCheck = System.nanoTime() + PollIntervals.WIREGUARD.toNanos();
+                nextCheck = Deadline.after(PollIntervals.WIREGUARD);
                 logFailure("this node cannot join encrypted networks: " + failure.getMessage());
             }
         }

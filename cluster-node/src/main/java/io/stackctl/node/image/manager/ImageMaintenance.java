@@ -10,6 +10,7 @@ import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.plan.ImageCatalog;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +33,7 @@ final class ImageMaintenance {
     private final ControlLoop loop;
     private final ImageStorage.FreshState freshState;
     private Table<String, StoredImage> lastCheckedImages = Table.empty();
-    private long nextCheck = System.nanoTime();
+    private Deadline nextCheck = Deadline.expired();
     private String lastWarning = "";
 
     ImageMaintenance(
@@ -66,9 +67,9 @@ final class ImageMaintenance {
     private void checkDiskIfDue() throws StatusException, InterruptedException {
         try {
             var state = managers.state().get();
-            if (!state.images().equals(lastCheckedImages) || System.nanoTime() - nextCheck >= 0) {
+            if (!state.images().equals(lastCheckedImages) || nextCheck.hasExpired()) {
                 lastCheckedImages = state.images();
-                nextCheck = System.nanoTime() + ImageLimits.DISK_CHECK_INTERVAL.toNanos();
+                nextCheck = Deadline.after(ImageLimits.DISK_CHECK_INTERVAL);
                 checkDisk(state);
             }
         } catch (IOException failure) {

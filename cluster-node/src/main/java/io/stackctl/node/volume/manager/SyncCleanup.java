@@ -11,6 +11,7 @@ import io.stackctl.node.volume.manager.ReservationTable.Reservation;
 import io.stackctl.standby.StandbyWork;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.wire.proto.SyncCommand;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -32,8 +33,8 @@ final class SyncCleanup {
     private final Map<NodeId, Sweep> sweeps = new HashMap<>();
     private final Set<NodeId> requested = ConcurrentHashMap.newKeySet();
 
-    /** A node is swept again when it reconnects, when its standbys change, and at {@code repeatAtNanos}. */
-    private record Sweep(AgentSession session, Set<String> retained, long repeatAtNanos) {}
+    /** A node is swept again when it reconnects, when its standbys change, and at {@code repeatAt}. */
+    private record Sweep(AgentSession session, Set<String> retained, Deadline repeatAt) {}
 
     SyncCleanup(Publisher publisher, ControlLoop loop, VolumeNodes nodes, SyncReservations reservations) {
         this.publisher = publisher;
@@ -62,7 +63,7 @@ final class SyncCleanup {
                 Duration interval =
                         retained.isEmpty() ? VolumeLimits.CLEANUP_INTERVAL : VolumeLimits.STANDBY_CHECK_INTERVAL;
                 Duration delay = sweep(node, retained) ? interval : VolumeLimits.CLEANUP_RETRY_INTERVAL;
-                sweeps.put(node, new Sweep(session.get(), retained, System.nanoTime() + delay.toNanos()));
+                sweeps.put(node, new Sweep(session.get(), retained, Deadline.after(delay)));
             }
         }
     }
@@ -72,14 +73,14 @@ final class SyncCleanup {
         return last == null
                 || !last.session().equals(session)
                 || !last.retained().equals(retained)
-                || System.nanoTime() - last.repeatAtNanos() > 0;
+                || last.repeatAt().hasExpired();
     }
 
     /** Returns whether nothing remains to be deleted. */
     private boolean sweep(NodeId node, Set<String> retained) throws InterruptedException {
-        long deadline = System.nanoTime() + VolumeLimits.LIST_TIMEOUT.toNanos();
+        var deadline = Deadline.after(VolumeLimits.LIST_TIMEOUT);
         AbortCheck inTime = () -> {
-            if (System.nanoTime() - deadline > 0) {
+            if (deadline.hasExpired()) {
                 throw Refusals.refused("the node did not respond in time");
             }
         };

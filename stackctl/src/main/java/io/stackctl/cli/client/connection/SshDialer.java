@@ -1,6 +1,7 @@
 package io.stackctl.cli.client.connection;
 
 import io.stackctl.cli.client.connection.ClusterException.Reason;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -44,7 +45,7 @@ public final class SshDialer {
     private final SshLogin login;
     private final boolean interactive;
     private Optional<ClusterException> loginFailure = Optional.empty();
-    private long failedAtNanos;
+    private Deadline nextLogin = Deadline.expired();
 
     private enum Forwarding {
         WORKS,
@@ -61,7 +62,7 @@ public final class SshDialer {
     }
 
     public DaemonLink dial() throws ClusterException, InterruptedException {
-        if (loginFailure.isPresent() && System.nanoTime() - failedAtNanos < Limits.SSH_LOGIN_INTERVAL.toNanos()) {
+        if (loginFailure.isPresent() && !nextLogin.hasExpired()) {
             throw loginFailure.get();
         }
         try {
@@ -74,7 +75,7 @@ public final class SshDialer {
                     interactive && !login.isShared());
         } catch (ClusterException failure) {
             loginFailure = login.isConnected() ? Optional.empty() : Optional.of(failure);
-            failedAtNanos = System.nanoTime();
+            nextLogin = Deadline.after(Limits.SSH_LOGIN_INTERVAL);
             throw failure;
         } catch (IOException failure) {
             throw new ClusterException(Reason.UNREACHABLE, "cannot use ssh: " + failure.getMessage());
@@ -108,8 +109,8 @@ public final class SshDialer {
 
     /** Lets commands that start together log in once. After the time limit, this command logs in by itself. */
     private static void await(FileChannel lock) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + Limits.SSH_CONNECT_TIMEOUT.toNanos();
-        while (!tryLock(lock) && System.nanoTime() - deadline < 0) {
+        var deadline = Deadline.after(Limits.SSH_CONNECT_TIMEOUT);
+        while (!tryLock(lock) && !deadline.hasExpired()) {
             Thread.sleep(Limits.INITIAL_BACKOFF);
         }
     }

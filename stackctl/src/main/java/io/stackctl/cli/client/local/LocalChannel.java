@@ -7,7 +7,9 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
+import io.stackctl.wire.retry.Deadline;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -143,19 +145,14 @@ public final class LocalChannel extends ManagedChannel {
 
     @Override
     public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        long deadline = System.nanoTime() + unit.toNanos(timeout);
+        var deadline = Deadline.after(Duration.ofNanos(unit.toNanos(timeout)));
         Optional<ManagedChannel> channel;
         synchronized (this) {
-            for (long remaining = deadline - System.nanoTime();
-                    !streams.isEmpty();
-                    remaining = deadline - System.nanoTime()) {
-                if (remaining <= 0) {
-                    return false;
-                }
-                TimeUnit.NANOSECONDS.timedWait(this, remaining);
+            if (!deadline.await(this, streams::isEmpty)) {
+                return false;
             }
             channel = fallbackChannel;
         }
-        return channel.isEmpty() || channel.get().awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        return channel.isEmpty() || channel.get().awaitTermination(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
     }
 }
