@@ -13,6 +13,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.backup.BackupSettings;
 import io.stackctl.spec.backup.PolicyLabel;
@@ -29,9 +30,6 @@ import java.util.stream.Stream;
 
 /** Finds the volumes, host directories and dumps of a cluster that can be backed up. */
 public final class BackupSources {
-    /** A daemon backs up host directories if it supports at least this log format. */
-    public static final int HOST_DIRECTORY_FORMAT = 9;
-
     private final ClusterState state;
     private final UpcomingRelease upcoming;
     private final SharedStorage sharedStorage;
@@ -107,7 +105,8 @@ public final class BackupSources {
     boolean needsNewerDaemon(VolumeCopy copy) {
         Optional<Node> node = state.nodes().get(copy.node());
         return node.isPresent()
-                && node.get().description().maxLogFormat() < HOST_DIRECTORY_FORMAT
+                && !Feature.HOST_DIRECTORY_BACKUPS.existsIn(
+                        node.get().description().maxLogFormat())
                 && hostPath(copy.name()).isPresent();
     }
 

@@ -6,6 +6,7 @@ import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.format.Feature;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,14 +16,13 @@ import java.util.Optional;
  * another part proves nothing, so only a check of the whole repository ends it.
  */
 public final class RepositoryDamage {
-    private static final int FORMAT = 9;
     private static final int MAX_CAUSE_LENGTH = 250;
     private static final Subject CHECK = Subject.of(Kind.CHECK);
 
     private RepositoryDamage() {}
 
     public static boolean canBeStored(ClusterState state) {
-        return state.settings().format() >= FORMAT;
+        return Feature.REPOSITORY_DAMAGE.existsIn(state.settings().format());
     }
 
     public static boolean isDamage(BackupStatus status) {

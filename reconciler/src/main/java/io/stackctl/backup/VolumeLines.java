@@ -4,6 +4,7 @@ import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.cluster.lineage.BackupLines.Deletion;
 import io.stackctl.volume.VolumeOperations.Outcome;
@@ -71,7 +72,7 @@ public final class VolumeLines {
     private static boolean mayHaveLine(ClusterState state, VolumeCopy copy) {
         LocalVolume volume = VolumeCopy.volume(state, copy.name());
         boolean outdated = volume.copies().containsKey(copy.node()) && !volume.isOn(copy.node());
-        return state.settings().format() >= BackupLines.FORMAT
+        return Feature.BACKUP_LINES.existsIn(state.settings().format())
                 && !state.backupRepositories().isEmpty()
                 && !outdated
                 && !copy.name().contains(REPLACED_INFIX);

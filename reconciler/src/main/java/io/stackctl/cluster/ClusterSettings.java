@@ -1,6 +1,7 @@
 package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.ClusterSettingsCopy;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Subnet;
@@ -62,21 +63,6 @@ public record ClusterSettings(
      * Adjacent to Docker's port. WireGuard's standard port is avoided because the host may use it for its own network.
      */
     public static final int WIREGUARD_PORT = 4788;
-
-    /** The first log format that stores the location of containers on other nodes. */
-    private static final int DATA_PATH_FORMAT = 2;
-
-    private static final int ATTACHED_FORMAT = 3;
-
-    private static final int ENCRYPTED_FORMAT = 4;
-
-    private static final int IPV6_FORMAT = 5;
-
-    private static final int TASK_NAMES_FORMAT = 6;
-
-    private static final int VOLUME_FORMAT = 7;
-
-    private static final int DISK_LIMITS_FORMAT = 8;
 
     /** The maximum number of removed nodes to remember. Bounded because every change rewrites the settings in full. */
     static final int MAX_REMOVED_NODES = 500;
@@ -289,22 +275,22 @@ public record ClusterSettings(
 
     /** Whether networks can span nodes. Requires a log format in which every manager can store the necessary state. */
     public boolean supportsMultiNodeNetworks() {
-        return format >= DATA_PATH_FORMAT;
+        return Feature.MULTI_NODE_NETWORKS.existsIn(format);
     }
 
     /** Whether the log format allows standalone containers to attach to networks. */
     public boolean letsAttach() {
-        return format >= ATTACHED_FORMAT;
+        return Feature.ATTACHED_CONTAINERS.existsIn(format);
     }
 
     /** Whether the log format allows encrypted networks. */
     public boolean encrypts() {
-        return format >= ENCRYPTED_FORMAT;
+        return Feature.ENCRYPTED_NETWORKS.existsIn(format);
     }
 
     /** Whether the log format allows networks with IPv6 addresses. */
     public boolean givesIpv6() {
-        return format >= IPV6_FORMAT;
+        return Feature.IPV6.existsIn(format);
     }
 
     /**
@@ -312,17 +298,17 @@ public record ClusterSettings(
      * zones on disk, and until then a node may be downgraded to a version that cannot read those names.
      */
     public boolean namesTasks() {
-        return format >= TASK_NAMES_FORMAT;
+        return Feature.TASK_DNS_NAMES.existsIn(format);
     }
 
     /** Whether every manager can store the locations of volumes. */
     public boolean locatesVolumes() {
-        return format >= VOLUME_FORMAT;
+        return Feature.VOLUME_LOCATIONS.existsIn(format);
     }
 
     /** Whether every manager can store {@link #rotatesLogs} and {@link #cleansImages}. */
     public boolean storesDiskLimits() {
-        return format >= DISK_LIMITS_FORMAT;
+        return Feature.DISK_LIMITS.existsIn(format);
     }
 
     public ClusterSettings withLogRotation(boolean rotates) {

@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Restart;
@@ -67,7 +68,7 @@ final class StandbyWarnings {
     }
 
     private static boolean allows(StandbyGroup group, Node node) {
-        return node.description().maxLogFormat() >= StandbyPolicy.FORMAT
+        return Feature.STANDBYS.existsIn(node.description().maxLogFormat())
                 && group.members().stream()
                         .allMatch(member ->
                                 Constraints.allowed(member.spec().placement()).test(node));

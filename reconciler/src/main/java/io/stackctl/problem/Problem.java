@@ -1,7 +1,7 @@
 package io.stackctl.problem;
 
 import io.stackctl.cluster.ClusterProblem;
-import io.stackctl.cluster.Webhook;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.template.TerminalText;
 import java.time.Instant;
@@ -73,7 +73,7 @@ public record Problem(
     /** The bounded form that a webhook's queue stores. */
     ClusterProblem forWebhook() {
         // The kinds of 1.0.0 keep their messages, and of those only a condition's has a remedy.
-        boolean withRemedy = kind == ProblemKind.NODE_CONDITION || !kind.isKnownAt(Webhook.FORMAT);
+        boolean withRemedy = kind == ProblemKind.NODE_CONDITION || !kind.isKnownAt(Feature.WEBHOOKS.format());
         String text = withRemedy && !remedy.text().isEmpty() ? message + "; " + remedy.text() : message;
         return new ClusterProblem(
                 kind.label(),

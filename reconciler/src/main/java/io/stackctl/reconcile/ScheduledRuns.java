@@ -6,6 +6,7 @@ import io.stackctl.cluster.Due;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Schedule;
 import java.time.Duration;
@@ -73,7 +74,9 @@ final class ScheduledRuns {
     }
 
     private static Optional<Due> next(TickDraft draft, Schedule schedule, Instant lastRun) {
-        var stored = Optional.of(lastRun).filter(_ -> draft.state().settings().format() >= Due.LAST_RUN_FORMAT);
+        var stored = Optional.of(lastRun)
+                .filter(_ -> Feature.LAST_SCHEDULED_RUN.existsIn(
+                        draft.state().settings().format()));
         return draft.nextRun(schedule, wallTime(draft))
                 .flatMap(
                         at -> hasRun(draft, schedule, at, lastRun) ? draft.nextRun(schedule, lastRun) : Optional.of(at))

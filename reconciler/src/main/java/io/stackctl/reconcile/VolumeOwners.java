@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
@@ -22,12 +23,12 @@ import java.util.TreeSet;
  * because they are fixed when the volume is created, and the specs are gone after {@code rm}.
  */
 final class VolumeOwners implements Stage {
-    private static final int MIN_LOG_FORMAT = 8;
     private static final String EXTERNAL = "";
 
     @Override
     public void run(TickDraft draft) {
-        if (!draft.sweeps() || draft.state().settings().format() < MIN_LOG_FORMAT) {
+        if (!draft.sweeps()
+                || !Feature.VOLUME_OWNERS.existsIn(draft.state().settings().format())) {
             return;
         }
         var declared = new TreeMap<String, SortedSet<String>>();

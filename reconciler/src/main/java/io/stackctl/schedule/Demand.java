@@ -3,8 +3,8 @@ package io.stackctl.schedule;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
-import io.stackctl.cluster.StoredImage;
 import io.stackctl.cluster.Vxlan;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.MountSpec;
@@ -36,9 +36,6 @@ public record Demand(
         List<String> plugins,
         List<NetworkId> encrypted,
         int format) {
-
-    /** The log format that added lifecycle hooks, device requests and uploaded project files. */
-    private static final int HOOKS_FORMAT = 7;
 
     /** stackctl implements this driver itself, so the engine does not need it. */
     private static final String OVERLAY = "overlay";
@@ -98,20 +95,20 @@ public record Demand(
                         .toList(),
                 SharedNamespaces.of(spec).isEmpty()
                         ? format(spec.container())
-                        : Math.max(format(spec.container()), SharedNamespaces.FORMAT));
+                        : Math.max(format(spec.container()), Feature.SHARED_NAMESPACES.format()));
     }
 
     private static int format(ContainerSpec container) {
         if (ArchiveConfigs.needsSyncFormat(container)
                 || !ArchiveConfigs.storedImages(container).isEmpty()) {
-            return ArchiveConfigs.SYNC_FORMAT;
+            return Feature.ARCHIVE_SYNC.format();
         }
         boolean plain = container.command().hooks().isEmpty()
                 && container.access().deviceRequests().isEmpty()
                 && container.configs().stream().noneMatch(ArchiveConfigs::isArchive);
         return Math.max(
-                plain ? 0 : HOOKS_FORMAT,
-                container.image().startsWith(StoredReference.PREFIX) ? StoredImage.FORMAT : 0);
+                plain ? 0 : Feature.HOOKS_AND_DEVICES.format(),
+                container.image().startsWith(StoredReference.PREFIX) ? Feature.STORED_IMAGES.format() : 0);
     }
 
     private static List<String> plugins(ServiceSpec spec, List<NetworkSpec> networks) {

@@ -4,8 +4,8 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
-import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.volume.VolumeReasons;
 import java.time.Instant;
 import java.util.List;
@@ -109,7 +109,8 @@ public record StandbyStatus(
             return Optional.of("its services have data on several nodes");
         }
         Optional<Node> source = group.source().flatMap(state.nodes()::get);
-        if (source.isPresent() && source.get().description().maxLogFormat() < StandbyPolicy.FORMAT) {
+        if (source.isPresent()
+                && !Feature.STANDBYS.existsIn(source.get().description().maxLogFormat())) {
             return Optional.of("the daemon of node "
                     + VolumeReasons.name(state, source.get().id()) + " is too old");
         }

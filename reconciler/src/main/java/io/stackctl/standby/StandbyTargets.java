@@ -5,10 +5,10 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Scheduler;
-import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.volume.VolumeOperations;
 import java.time.Instant;
 import java.util.Comparator;
@@ -55,7 +55,7 @@ public final class StandbyTargets {
         return node != null
                 && node.status().state() == Node.State.READY
                 && node.description().engine().isPresent()
-                && node.description().maxLogFormat() >= StandbyPolicy.FORMAT;
+                && Feature.STANDBYS.existsIn(node.description().maxLogFormat());
     }
 
     /** The node for the group's next copy. */

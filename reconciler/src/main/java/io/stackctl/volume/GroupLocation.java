@@ -5,6 +5,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
@@ -14,7 +15,6 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.Colocation;
-import io.stackctl.spec.project.SharedNamespaces;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.ServiceGroup.Member;
 import java.util.ArrayList;
@@ -209,7 +209,8 @@ final class GroupLocation {
         return task.status().anonymousVolumes().values().stream().anyMatch(AnonymousVolumes::isEngineName)
                 || task.node()
                         .flatMap(state.nodes()::get)
-                        .filter(node -> node.description().maxLogFormat() < SharedNamespaces.FORMAT)
+                        .filter(node -> !Feature.SHARED_NAMESPACES.existsIn(
+                                node.description().maxLogFormat()))
                         .isPresent();
     }
 

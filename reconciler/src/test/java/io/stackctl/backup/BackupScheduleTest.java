@@ -17,6 +17,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.plan.Deploys;
 import io.stackctl.problem.Problem;
@@ -121,7 +122,7 @@ class BackupScheduleTest {
 
     @Test
     void aRecreatedVolumeNeitherExpiresNorSilentlyGetsItsPredecessorsBackups() {
-        state = state.with(new Change.PutSettings(state.settings().withFormat(BackupLines.FORMAT)));
+        state = state.with(new Change.PutSettings(state.settings().withFormat(Feature.BACKUP_LINES.format())));
         repository("offsite", Optional.of("schedule=@hourly; keep-last=1"));
         deploy(Map.of());
         var all = new ArrayList<>(List.of(snapshot(-50), snapshot(-40)));

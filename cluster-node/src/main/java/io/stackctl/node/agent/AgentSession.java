@@ -2,8 +2,8 @@ package io.stackctl.node.agent;
 
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
-import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.agent.condition.ClockCheck;
 import io.stackctl.node.agent.condition.ConditionMonitor;
 import io.stackctl.node.agent.link.ContentAssembler;
@@ -411,7 +411,7 @@ final class AgentSession {
         }
         // The sync error is added here, because its cause may also block the thread that builds the node description.
         var current = description.map(known -> known.withSyncError(applier.syncError()));
-        var conditionReport = maxLogFormat < NodeCondition.FORMAT
+        var conditionReport = !Feature.NODE_CONDITIONS.existsIn(maxLogFormat)
                 ? Optional.<ConditionReport>empty()
                 : Optional.of(conditions.report());
         if (current.isPresent() && !(current.equals(sentDescription) && conditionReport.equals(reportedConditions))) {

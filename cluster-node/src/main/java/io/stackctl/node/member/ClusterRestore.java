@@ -7,7 +7,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.lineage.BackupLines;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.backup.manager.RepositoryRecovery;
 import io.stackctl.node.control.api.BackupMessages;
@@ -131,7 +131,7 @@ public final class ClusterRestore {
         var until = options.getRepository().hasAt()
                 ? BackupCodec.time(options.getRepository().getAt())
                 : now;
-        return saved.withFormat(Math.max(saved.format(), BackupLines.FORMAT))
+        return saved.withFormat(Math.max(saved.format(), Feature.BACKUP_LINES.format()))
                 .withBackupLines(saved.backupLines().forked(now, until))
                 .waitingForVolumes(true);
     }

@@ -15,9 +15,6 @@ import java.util.List;
 public record BackupLines(List<Fork> forks, List<Deletion> deletions) {
     public static final BackupLines NONE = new BackupLines(List.of(), List.of());
 
-    /** The first log format that stores lines. */
-    public static final int FORMAT = 9;
-
     /** A cluster's line is identified by the time of its restore, or by this value if it was never restored. */
     public static final Instant ORIGINAL = Instant.EPOCH;
 

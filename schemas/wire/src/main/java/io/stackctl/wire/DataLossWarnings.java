@@ -1,6 +1,7 @@
 package io.stackctl.wire;
 
 import com.google.protobuf.Message;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.PlanMessage;
@@ -11,8 +12,6 @@ import java.util.List;
  * Copies a deploy plan's data loss entries into its warnings, for a client that is too old to read the data loss field.
  */
 public final class DataLossWarnings {
-    private static final int DATA_LOSS_FIELD_FORMAT = 8;
-
     private DataLossWarnings() {}
 
     /**
@@ -20,12 +19,14 @@ public final class DataLossWarnings {
      * because such a client may reject them.
      */
     public static Message addTo(Message response, int clientFormat) {
-        if (clientFormat < DATA_LOSS_FIELD_FORMAT && response instanceof DeployReply reply) {
+        if (!Feature.DATA_LOSS_FIELD.existsIn(clientFormat) && response instanceof DeployReply reply) {
             return reply.toBuilder()
                     .addAllWarnings(warnings(reply.getDataLossList()))
                     .build();
         }
-        if (clientFormat < DATA_LOSS_FIELD_FORMAT && clientFormat > 1 && response instanceof PlanMessage plan) {
+        if (!Feature.DATA_LOSS_FIELD.existsIn(clientFormat)
+                && clientFormat > 1
+                && response instanceof PlanMessage plan) {
             return plan.toBuilder()
                     .addAllWarnings(warnings(plan.getDataLossList()))
                     .build();

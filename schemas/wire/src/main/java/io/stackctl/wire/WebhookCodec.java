@@ -2,6 +2,7 @@ package io.stackctl.wire;
 
 import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.Webhook;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.wire.proto.ClusterProblemMessage;
 import io.stackctl.wire.proto.NotificationMessage;
 import io.stackctl.wire.proto.WebhookMessage;
@@ -9,8 +10,6 @@ import io.stackctl.wire.proto.WebhookTypeMessage;
 
 /** Converts webhooks to and from messages. */
 public final class WebhookCodec {
-    private static final int EXTENDED_TYPE_FORMAT = 9;
-
     private WebhookCodec() {}
 
     public static WebhookMessage toMessage(Webhook webhook) {
@@ -44,8 +43,8 @@ public final class WebhookCodec {
     /** The first log format that stores the type. */
     public static int firstFormat(Webhook.Type type) {
         return extendedType(type) == WebhookTypeMessage.WEBHOOK_TYPE_UNSPECIFIED
-                ? Webhook.FORMAT
-                : EXTENDED_TYPE_FORMAT;
+                ? Feature.WEBHOOKS.format()
+                : Feature.EXTENDED_WEBHOOK_TYPES.format();
     }
 
     public static WebhookTypeMessage extendedType(Webhook.Type type) {

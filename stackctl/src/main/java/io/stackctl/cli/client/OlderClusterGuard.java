@@ -17,7 +17,6 @@ import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.ListNodesRequest;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,7 +42,7 @@ final class OlderClusterGuard implements ClientInterceptor {
         if (oldest.isEmpty()) {
             return call;
         }
-        if (maxLogFormat(oldest.get()) >= ReaderFormat.NEWEST) {
+        if (ManagerFormats.of(oldest.get()) >= ReaderFormat.NEWEST) {
             upToDate = true;
             return call;
         }
@@ -76,22 +75,14 @@ final class OlderClusterGuard implements ClientInterceptor {
                     .withDeadline(options.getDeadline())
                     .listNodes(
                             ListNodesRequest.newBuilder().setManagersOnly(true).build());
-            return ResponseMessages.nodes(reply.getNodesList()).stream()
-                    .filter(node -> node.role() == Node.Role.MANAGER)
-                    // The Raft log format is 0 until a manager has reported its node description.
-                    .filter(node -> maxLogFormat(node) > 0)
-                    .min(Comparator.comparingInt(OlderClusterGuard::maxLogFormat));
+            return ManagerFormats.oldest(ResponseMessages.nodes(reply.getNodesList()));
         } catch (StatusRuntimeException | DecodeException unknown) {
             return Optional.empty();
         }
     }
 
-    private static int maxLogFormat(Node manager) {
-        return manager.description().maxLogFormat();
-    }
-
     private static void check(Message request, Node manager) {
-        var field = FieldFormats.pathOfNewerField(request, maxLogFormat(manager));
+        var field = FieldFormats.pathOfNewerField(request, ManagerFormats.of(manager));
         if (field.isPresent()) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("manager " + manager.description().hostname()

@@ -4,6 +4,7 @@ import io.stackctl.cli.binds.DeployedBinds;
 import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Requests.ResolveImage;
 import io.stackctl.cli.client.connection.ClusterException;
@@ -12,7 +13,7 @@ import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.cluster.Bytes;
-import io.stackctl.cluster.Node;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.FileContent;
@@ -37,9 +38,6 @@ import picocli.CommandLine.Option;
 
 /** The options and compose file loading shared by {@code deploy} and {@code diff}. */
 public final class StackInput {
-    /** The first log format whose managers can skip services. */
-    private static final int SKIPPED_SERVICES_FORMAT = 9;
-
     @Mixin
     private final ComposeFileOption compose = new ComposeFileOption();
 
@@ -217,7 +215,7 @@ public final class StackInput {
             return skipped;
         }
         try (var client = context.connect()) {
-            if (lowestManagerFormat(client) >= SKIPPED_SERVICES_FORMAT) {
+            if (Feature.SKIPPED_SERVICES.existsIn(lowestManagerFormat(client))) {
                 return skipped;
             }
             // A request that skips services is refused for older managers, so send it only if they would prune one.
@@ -245,23 +243,19 @@ public final class StackInput {
     }
 
     private static int lowestManagerFormat(ClusterClient client) throws ClusterException, InterruptedException {
-        return client.managers().nodes().stream()
-                .filter(node -> node.role() == Node.Role.MANAGER)
-                .mapToInt(node -> node.description().maxLogFormat())
-                // The format is 0 for a manager that has not reported its node description yet.
-                .filter(managerFormat -> managerFormat > 0)
-                .min()
-                .orElse(ArchiveConfigs.SYNC_FORMAT);
+        return ManagerFormats.oldest(client.managers().nodes())
+                .map(ManagerFormats::of)
+                .orElse(Feature.ARCHIVE_SYNC.format());
     }
 
     private static DeployedBinds fetchDeployedBinds(CommandContext context, String stack, ComposeFile file)
             throws CommandException, ClusterException, InterruptedException {
         try (var client = context.connect()) {
             int format = lowestManagerFormat(client);
-            boolean supportsSync = format >= ArchiveConfigs.SYNC_FORMAT;
+            boolean supportsSync = Feature.ARCHIVE_SYNC.existsIn(format);
             var volumes = new TreeMap<String, Map<String, String>>();
             // Managers that are too old to support --project may be unable to list volumes.
-            if (!ProjectBinds.hasBinds(file) || format < ArchiveConfigs.FORMAT) {
+            if (!ProjectBinds.hasBinds(file) || !Feature.ARCHIVES.existsIn(format)) {
                 return new DeployedBinds(volumes, List.of(), supportsSync);
             }
             for (var volume : client.volumes().list(List.of(), false).volumes()) {

@@ -5,9 +5,9 @@ import io.stackctl.backup.BackupJob;
 import io.stackctl.backup.BackupSchedule;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.backup.RestorePlacement;
-import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.backup.manager.Reservations.LockSet;
 import io.stackctl.node.control.leader.LeaderJobs;
 import io.stackctl.node.control.leader.LeaderTerm;
@@ -34,7 +34,7 @@ record BackupScheduler(
     }
 
     private Duration startDueWork(LeaderTerm term) throws StatusException, InterruptedException {
-        if (publisher.state().settings().format() < BackupRepository.FORMAT) {
+        if (!Feature.BACKUPS.existsIn(publisher.state().settings().format())) {
             return Duration.ZERO;
         }
         Operation operation = Operation.begin(publisher, term, Optional.empty());

@@ -7,6 +7,7 @@ import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.api.BackupMessages;
 import io.stackctl.node.volume.manager.ChangeVolumes;
@@ -106,7 +107,7 @@ final class RepositoryCalls {
     }
 
     private static Optional<String> refusalReason(ClusterState state, AddBackupRepositoryRequest request, String id) {
-        if (state.settings().format() < BackupRepository.FORMAT) {
+        if (!Feature.BACKUPS.existsIn(state.settings().format())) {
             return Optional.of("backups need a newer version on every manager; upgrade all managers first");
         }
         var existing = state.backupRepositories().get(request.getName());

@@ -6,6 +6,7 @@ import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.registry.RequestCredentials;
@@ -69,16 +70,17 @@ final class DeployRequests {
         var sentCredentials = RequestCredentials.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
         var stack = SpecCodec.fromMessage(message.getStack());
         RequestLimits.check(stack, state);
-        if (message.getProjectFiles() && state.settings().format() < ArchiveConfigs.FORMAT) {
+        if (message.getProjectFiles()
+                && !Feature.ARCHIVES.existsIn(state.settings().format())) {
             throw new DecodeException("the cluster cannot store a project's files yet: upgrade every manager first");
         }
-        if (state.settings().format() < ArchiveConfigs.SYNC_FORMAT
+        if (!Feature.ARCHIVE_SYNC.existsIn(state.settings().format())
                 && stack.services().stream().anyMatch(service -> ArchiveConfigs.needsSyncFormat(service.container()))) {
             throw new DecodeException(
                     "the cluster cannot keep a project's files in a volume yet: upgrade every manager first,"
                             + " or give the project's writable binds `x-bind: upload`");
         }
-        if (state.settings().format() >= ArchiveConfigs.SYNC_FORMAT && message.getProjectFiles()) {
+        if (Feature.ARCHIVE_SYNC.existsIn(state.settings().format()) && message.getProjectFiles()) {
             refuseOlderClient(
                     stack.services(),
                     state.services()

@@ -2,6 +2,7 @@ package io.stackctl.node.control.api;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.TaskCounts;
 import io.stackctl.plan.rules.SpecRules;
 import io.stackctl.spec.PortSpec;
@@ -67,7 +68,7 @@ final class RequestLimits {
         if (requested.stream().noneMatch(spec -> StandbyPolicy.isDeclaredIn(spec.labels()))) {
             return;
         }
-        if (state.settings().format() < StandbyPolicy.FORMAT) {
+        if (!Feature.STANDBYS.existsIn(state.settings().format())) {
             throw new DecodeException(StandbyConflicts.OLD_MANAGERS);
         }
         List<StandbyConflicts.Conflict> conflicts = StandbyConflicts.of(requested, existing);

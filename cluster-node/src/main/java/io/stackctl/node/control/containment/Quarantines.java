@@ -7,6 +7,7 @@ import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Workload;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.metrics.Activity;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -29,9 +30,6 @@ import org.slf4j.LoggerFactory;
 public final class Quarantines {
     private static final Logger LOG = LoggerFactory.getLogger(Quarantines.class);
 
-    /** The first log format that can store a quarantine. */
-    private static final int STORED_FORMAT = 6;
-
     private final InstantSource clock;
     private final Runnable onQuarantine;
     private final BugLog bugs;
@@ -51,7 +49,7 @@ public final class Quarantines {
 
     /** Whether the state's log format can store quarantines, so that followers can read them. */
     public static boolean areStored(ClusterState state) {
-        return state.settings().format() >= STORED_FORMAT;
+        return Feature.STORED_QUARANTINES.existsIn(state.settings().format());
     }
 
     /** Called when this manager becomes the leader. Earlier reports were only logged. */

@@ -10,6 +10,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.PolicyRefusals;
 import io.stackctl.node.control.loop.Publisher;
@@ -22,7 +23,6 @@ import io.stackctl.node.control.session.CommandRelay;
 import io.stackctl.node.trust.AuditLog;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.node.trust.Principal;
-import io.stackctl.spec.project.RunAttachment;
 import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
@@ -228,9 +228,9 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
     private static int requiredFormat(ExecStart start) {
         return switch (start.getUseCase()) {
             case USE_NOT_SET -> 0;
-            case ATTACH, STAT_PATH, TAKE, PUT, WATCH, VOLUME -> ExecLimits.CONTAINER_OPERATIONS_FORMAT;
-            case PORT -> ExecLimits.PORT_FORWARD_FORMAT;
-            case RUN -> RunAttachment.FORMAT;
+            case ATTACH, STAT_PATH, TAKE, PUT, WATCH, VOLUME -> Feature.CONTAINER_OPERATIONS.format();
+            case PORT -> Feature.PORT_FORWARDING.format();
+            case RUN -> Feature.ATTACHED_RUNS.format();
         };
     }
 

@@ -16,11 +16,5 @@ final class ExecLimits {
     /** Maximum concurrent commands across all clients. Each command holds two streams. */
     static final int MAX_COMMANDS = 512;
 
-    /** The lowest log format that a node must support for container operations other than exec. */
-    static final int CONTAINER_OPERATIONS_FORMAT = 3;
-
-    /** The lowest log format that a node must support to forward a port. */
-    static final int PORT_FORWARD_FORMAT = 8;
-
     private ExecLimits() {}
 }

@@ -2,10 +2,10 @@ package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.format.Feature;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -55,7 +55,9 @@ final class LoopIteration {
 
     /** Adds a request's changes with their verified caller, if the log format can store the caller. */
     void add(String reason, List<Change> added, String caller) {
-        if (caller.isEmpty() || added.isEmpty() || before.settings().format() < Grant.FORMAT) {
+        if (caller.isEmpty()
+                || added.isEmpty()
+                || !Feature.GRANTS.existsIn(before.settings().format())) {
             add(reason, added);
             return;
         }

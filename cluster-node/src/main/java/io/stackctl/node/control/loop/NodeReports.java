@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.io.Strings;
 import io.stackctl.wire.ConditionReport;
 import java.time.Instant;
@@ -23,8 +24,9 @@ final class NodeReports {
                         .with(Node.NodeStatus.ready(address, node.status().sync()), now))
                 // A daemon that was downgraded to a version without conditions would never clear its stored conditions,
                 // so clear them here.
-                .map(node ->
-                        description.maxLogFormat() < NodeCondition.FORMAT ? node.withConditions(List.of(), now) : node)
+                .map(node -> !Feature.NODE_CONDITIONS.existsIn(description.maxLogFormat())
+                        ? node.withConditions(List.of(), now)
+                        : node)
                 // Write only nodes that really changed: every node reconnects after a leader change, and each changed
                 // node makes the reconciler examine its services.
                 .filter(node -> state.nodes()
@@ -78,7 +80,7 @@ final class NodeReports {
     /** A condition's start time comes from the leader's clock, because the node's clock may be the problem. */
     static List<Change> conditionsReported(ClusterState state, NodeId id, ConditionReport report, Instant now) {
         var node = state.nodes().get(id);
-        if (node.isEmpty() || state.settings().format() < NodeCondition.FORMAT) {
+        if (node.isEmpty() || !Feature.NODE_CONDITIONS.existsIn(state.settings().format())) {
             return List.of();
         }
         var stored = node.get().conditions();

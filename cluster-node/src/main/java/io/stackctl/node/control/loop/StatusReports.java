@@ -6,6 +6,7 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.TaskWarning;
@@ -24,8 +25,6 @@ import java.util.TreeMap;
  * the leader's clock.
  */
 public final class StatusReports {
-    private static final int ANONYMOUS_VOLUMES_FORMAT = 8;
-
     private StatusReports() {}
 
     public static List<Change> changes(
@@ -58,7 +57,7 @@ public final class StatusReports {
 
     private static SortedMap<String, String> sanitizedAnonymousVolumes(ClusterState state, Status reported) {
         var volumes = new TreeMap<String, String>();
-        if (state.settings().format() >= ANONYMOUS_VOLUMES_FORMAT) {
+        if (Feature.ANONYMOUS_VOLUMES.existsIn(state.settings().format())) {
             reported.anonymousVolumes().entrySet().stream()
                     .filter(volume ->
                             volume.getKey().length() + volume.getValue().length() <= Limits.MESSAGE_LENGTH)

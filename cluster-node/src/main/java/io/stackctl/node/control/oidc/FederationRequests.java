@@ -4,10 +4,10 @@ import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Federation;
-import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.cluster.TrustRule;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.request.ClientCertificateRequests;
@@ -32,12 +32,13 @@ final class FederationRequests {
             if (state.trust().isEmpty()) {
                 return refused(RequestError.Kind.CONFLICT, "this cluster has no certificates yet");
             }
-            if (state.settings().format() < Grant.FORMAT) {
+            if (!Feature.GRANTS.existsIn(state.settings().format())) {
                 return refused(
                         RequestError.Kind.CONFLICT,
                         "trust rules need a newer version on every manager; upgrade all managers first");
             }
-            if (rule.restrictsTrigger() && state.settings().format() < TrustRule.TRIGGER_FORMAT) {
+            if (rule.restrictsTrigger()
+                    && !Feature.TRUST_RULE_TRIGGERS.existsIn(state.settings().format())) {
                 return refused(
                         RequestError.Kind.CONFLICT,
                         "--event and --workflow need a newer version on every manager; upgrade all managers first");

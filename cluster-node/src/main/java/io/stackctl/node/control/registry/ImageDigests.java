@@ -1,6 +1,7 @@
 package io.stackctl.node.control.registry;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.docker.RegistryImage;
 import io.stackctl.node.docker.RegistryLogin;
@@ -39,12 +40,6 @@ public final class ImageDigests {
     public record Resolved<T>(T spec, UncheckedImages unchecked) {}
 
     private static final String IMAGE_LABEL = "com.docker.stack.image";
-
-    /**
-     * The first log format that can store an image's platforms. Managers that only read older formats would reject
-     * them.
-     */
-    private static final int FORMAT_WITH_PLATFORMS = 2;
 
     private final Registry registry;
 
@@ -122,7 +117,7 @@ public final class ImageDigests {
         var pinned = pinnable(service)
                 ? service.withContainer(container.withImage(container.image() + "@" + found.digest()))
                 : service;
-        return state.settings().format() < FORMAT_WITH_PLATFORMS
+        return !Feature.IMAGE_PLATFORMS.existsIn(state.settings().format())
                 ? pinned
                 : pinned.withPlacement(pinned.placement().withImagePlatforms(found.platforms()));
     }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.limits.ClientLimits;
@@ -61,7 +62,7 @@ public final class ClientCertificateRequests {
 
     /** Returns why the grant cannot be stored. */
     static Optional<RequestError> refusal(Grant grant, ClusterState state) {
-        if (!grant.isAdmin() && state.settings().format() < Grant.FORMAT) {
+        if (!grant.isAdmin() && !Feature.GRANTS.existsIn(state.settings().format())) {
             return Optional.of(RequestError.of(
                     RequestError.Kind.CONFLICT,
                     "a manager of this cluster is too old to enforce roles: upgrade the daemon on all managers first"));

@@ -6,6 +6,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.Request;
 import java.util.List;
 
@@ -14,8 +15,6 @@ import java.util.List;
  * managers.
  */
 public record RecordTaskAccess(RequestId id, TaskKey task, String operation, String user) implements Request<Revision> {
-    /** The first log format that can store this change. */
-    private static final int FORMAT = 3;
 
     @Override
     public String reason() {
@@ -25,7 +24,9 @@ public record RecordTaskAccess(RequestId id, TaskKey task, String operation, Str
     @Override
     public Planned<Revision> plan(ClusterState state, Context context) {
         List<Change> changes =
-                state.settings().format() < FORMAT ? List.of() : List.of(new Change.NoteUse(task, operation, user));
+                !Feature.TASK_ACCESS_RECORDS.existsIn(state.settings().format())
+                        ? List.of()
+                        : List.of(new Change.NoteUse(task, operation, user));
         return new Planned.Accepted<>(changes, revision -> revision);
     }
 

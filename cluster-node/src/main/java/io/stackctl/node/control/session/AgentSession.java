@@ -3,9 +3,9 @@ package io.stackctl.node.control.session;
 import io.grpc.Status;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
-import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Message;
@@ -45,12 +45,6 @@ import java.util.function.Function;
  */
 /** The manager's side of one node's session: a sending thread, and the acknowledgements that the node returns. */
 public final class AgentSession {
-    /**
-     * The first log format whose nodes support longer heartbeat intervals. Older nodes give up on a manager after
-     * {@link Limits#MIN_MANAGER_TIMEOUT}, whatever the interval.
-     */
-    private static final int LONG_HEARTBEAT_INTERVAL_FORMAT = 7;
-
     private static final Duration FRESH_MESSAGE_GAP = Duration.ofMillis(100);
 
     private final NodeId node;
@@ -235,7 +229,7 @@ public final class AgentSession {
      * may have leased tasks that are not visible here, so the short standard interval applies.
      */
     private Duration desiredHeartbeat(Pictures nodeStates) {
-        return maxLogFormat >= LONG_HEARTBEAT_INTERVAL_FORMAT && publisher.hasNodeStates()
+        return Feature.LONG_HEARTBEAT_INTERVALS.existsIn(maxLogFormat) && publisher.hasNodeStates()
                 ? HeartbeatInterval.scaledToClusterSize(nodeStates, node)
                 : HeartbeatInterval.standard(nodeStates.state());
     }
@@ -362,8 +356,8 @@ public final class AgentSession {
      */
     private void sendHeartbeatIfDue() throws InterruptedException {
         if (!untilHeartbeat().isPositive()) {
-            var heartbeat =
-                    Heartbeat.newBuilder().setNow(maxLogFormat < NodeCondition.FORMAT ? 0 : Nanos.of(Instant.now()));
+            var heartbeat = Heartbeat.newBuilder()
+                    .setNow(!Feature.NODE_CONDITIONS.existsIn(maxLogFormat) ? 0 : Nanos.of(Instant.now()));
             outbox.send(ManagerMessage.newBuilder().setHeartbeat(heartbeat).build(), Duration.ZERO);
             lastHeartbeatAt = System.nanoTime();
         }

@@ -3,6 +3,7 @@ package io.stackctl.node.control.session;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.ServiceLogins;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.control.loop.TermStartState;
@@ -28,12 +29,6 @@ import java.util.TreeSet;
  * returned.
  */
 final class AssignmentFeed {
-    /** Nodes with an older log format accept DNS records and published ports only as complete lists. */
-    private static final int FINE_GRAINED_DELTA_FORMAT = 2;
-
-    /** Nodes with an older log format accept the nodes of the routing mesh only as a complete list. */
-    private static final int MESH_NODE_DELTA_FORMAT = 7;
-
     private final int maxLogFormat;
     private final Comparisons comparisons;
     private final ContentChunks contents;
@@ -168,11 +163,12 @@ final class AssignmentFeed {
     }
 
     private Optional<Transit> knownTransit() {
-        return lastSent.filter(_ -> maxLogFormat >= MESH_NODE_DELTA_FORMAT).flatMap(NodePicture::transit);
+        return lastSent.filter(_ -> Feature.MESH_NODE_DELTAS.existsIn(maxLogFormat))
+                .flatMap(NodePicture::transit);
     }
 
     private PictureDelta delta(NodePicture before, NodePicture after) {
-        return maxLogFormat < FINE_GRAINED_DELTA_FORMAT
+        return !Feature.FINE_GRAINED_DELTAS.existsIn(maxLogFormat)
                 ? PictureDelta.between(before, after, comparisons)
                 : PictureDelta.inDetail(before, after, comparisons);
     }

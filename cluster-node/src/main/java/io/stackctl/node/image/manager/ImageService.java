@@ -6,7 +6,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.cluster.StoredImage;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.store.blob.BlobStore;
@@ -38,7 +38,7 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
     }
 
     static void requireSupport(ClusterState state) throws StatusException {
-        if (state.settings().format() < StoredImage.FORMAT) {
+        if (!Feature.STORED_IMAGES.existsIn(state.settings().format())) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("the cluster cannot store images until every manager is upgraded;"
                             + " upgrade the managers, or use a registry")

@@ -1,10 +1,9 @@
 package io.stackctl.node.volume.manager;
 
 import io.grpc.StatusException;
-import io.stackctl.backup.BackupSources;
-import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.AgentSession;
@@ -35,21 +34,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Sends volume commands to the nodes. */
 public final class VolumeNodes {
-    /** An agent supports volume commands if it supports at least this log format. */
-    private static final int VOLUME_COMMANDS_FORMAT = 7;
-
-    /** An agent detects that a volume has disappeared if it supports at least this log format. */
-    private static final int LOSS_DETECTION_FORMAT = 8;
-
-    /** An agent can exchange volume data directly with other agents if it supports at least this log format. */
-    private static final int DIRECT_TRANSFER_FORMAT = 8;
-
-    /** An agent has the commands on synced copies if it supports at least this log format. */
-    private static final int SYNC_FORMAT = 9;
-
-    private static final int EXACT_SYNC_FORMAT = 10;
-    private static final int PRESENCE_CHECK_FORMAT = 10;
-
     private final Publisher publisher;
     private final AgentService agents;
     private final CommandBroker broker;
@@ -70,15 +54,15 @@ public final class VolumeNodes {
         var hostname = VolumeReasons.name(publisher.state(), node);
         var session = session(node, hostname, abortCheck);
         if ((command.hasBackup() || command.hasDump() || command.hasRestore())
-                && session.maxLogFormat() < BackupRepository.FORMAT) {
+                && !Feature.BACKUPS.existsIn(session.maxLogFormat())) {
             throw Refusals.refused("the daemon on node " + hostname + " is too old for backups; upgrade it");
         }
         if (!command.getRestore().getHostPath().isEmpty()
-                && session.maxLogFormat() < BackupSources.HOST_DIRECTORY_FORMAT) {
+                && !Feature.HOST_DIRECTORY_BACKUPS.existsIn(session.maxLogFormat())) {
             throw Refusals.refused(
                     "the daemon on node " + hostname + " is too old to restore a host directory; upgrade it");
         }
-        if (command.hasSync() && session.maxLogFormat() < SYNC_FORMAT) {
+        if (command.hasSync() && !Feature.VOLUME_SYNC.existsIn(session.maxLogFormat())) {
             throw new SyncImpossible("the daemon on node " + hostname + " is too old to copy a volume that is in use");
         }
         if (command.hasSync()) {
@@ -127,7 +111,7 @@ public final class VolumeNodes {
             throw Refusals.refused("node " + hostname
                     + (publisher.state().nodes().contains(node) ? " is down" : " was removed from the cluster"));
         }
-        if (session.get().maxLogFormat() < VOLUME_COMMANDS_FORMAT) {
+        if (!Feature.VOLUME_COMMANDS.existsIn(session.get().maxLogFormat())) {
             throw Refusals.refused("the daemon on node " + hostname + " is too old for volume commands; upgrade it");
         }
         return session.get();
@@ -160,12 +144,12 @@ public final class VolumeNodes {
 
     /**
      * Tells the node to accept the volume's current data, so that tasks start even if the original data was lost.
-     * Skipped for an agent older than {@code LOSS_DETECTION_FORMAT}, which never blocks tasks because of a missing
+     * Skipped for an agent without {@link Feature#VOLUME_LOSS_DETECTION}, which never blocks tasks because of a missing
      * volume.
      */
     void acceptCurrentData(NodeId node, String name) throws StatusException, InterruptedException {
-        if (session(node, VolumeReasons.name(publisher.state(), node), () -> {}).maxLogFormat()
-                >= LOSS_DETECTION_FORMAT) {
+        if (Feature.VOLUME_LOSS_DETECTION.existsIn(session(node, VolumeReasons.name(publisher.state(), node), () -> {})
+                .maxLogFormat())) {
             try (var call = open(node, VolumeCommand.newBuilder().setAccept(name), () -> {})) {
                 call.finish();
             }
@@ -175,13 +159,13 @@ public final class VolumeNodes {
     /** Whether the node's agent can be either end of a direct transfer. */
     boolean supportsDirectTransfer(NodeId node) {
         return agents.session(node)
-                .filter(session -> session.maxLogFormat() >= DIRECT_TRANSFER_FORMAT)
+                .filter(session -> Feature.DIRECT_VOLUME_TRANSFERS.existsIn(session.maxLogFormat()))
                 .isPresent();
     }
 
     boolean supportsExactSync(NodeId node) {
         return agents.session(node)
-                .filter(session -> session.maxLogFormat() >= EXACT_SYNC_FORMAT)
+                .filter(session -> Feature.EXACT_VOLUME_SYNC.existsIn(session.maxLogFormat()))
                 .isPresent();
     }
 
@@ -189,8 +173,9 @@ public final class VolumeNodes {
     void requireExactSync(NodeId from, NodeId to, AbortCheck abortCheck) throws StatusException, InterruptedException {
         String source = VolumeReasons.name(publisher.state(), from);
         String target = VolumeReasons.name(publisher.state(), to);
-        if (session(to, target, abortCheck).maxLogFormat() < EXACT_SYNC_FORMAT
-                && session(from, source, abortCheck).maxLogFormat() < EXACT_SYNC_FORMAT) {
+        if (!Feature.EXACT_VOLUME_SYNC.existsIn(session(to, target, abortCheck).maxLogFormat())
+                && !Feature.EXACT_VOLUME_SYNC.existsIn(
+                        session(from, source, abortCheck).maxLogFormat())) {
             throw new SyncImpossible("the daemons on nodes " + source + " and " + target
                     + " are too old to copy a volume that is in use without the risk of corrupting it; upgrade them");
         }
@@ -198,7 +183,7 @@ public final class VolumeNodes {
 
     /** Empty if the node is not connected, or is too old to have synced copies. */
     Optional<AgentSession> syncSession(NodeId node) {
-        return agents.session(node).filter(session -> session.maxLogFormat() >= SYNC_FORMAT);
+        return agents.session(node).filter(session -> Feature.VOLUME_SYNC.existsIn(session.maxLogFormat()));
     }
 
     VolumePeer.Builder peer(NodeId node, String token) {
@@ -238,7 +223,7 @@ public final class VolumeNodes {
     /** Whether the node's agent can confirm that it has a synced copy or a host directory. */
     boolean checksPresence(NodeId node) {
         return agents.session(node)
-                .filter(session -> session.maxLogFormat() >= PRESENCE_CHECK_FORMAT)
+                .filter(session -> Feature.VOLUME_PRESENCE_CHECKS.existsIn(session.maxLogFormat()))
                 .isPresent();
     }
 

@@ -32,9 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
  * not come through the Engine API are never hidden.
  */
 public final class SubmittedJson {
-    /** The minimum Raft log format version that can store a {@link SubmittedForm}. */
-    public static final int MIN_LOG_FORMAT = 7;
-
     private static final int DIGEST_LENGTH = 16;
     private static final String PRIVILEGES = "/TaskTemplate/ContainerSpec/Privileges";
 

@@ -4,6 +4,7 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.state.Diagnosis;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
+import io.stackctl.cluster.format.Feature;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -106,7 +107,9 @@ public final class ManagerChecks {
      * if every node is new enough to report clock skew as a node condition.
      */
     private void checkSessionClocks(Diagnosis manager, List<Finding> findings) {
-        if (nodes.nodes().stream().allMatch(node -> node.description().maxLogFormat() >= NodeCondition.FORMAT)) {
+        if (nodes.nodes().stream()
+                .allMatch(node ->
+                        Feature.NODE_CONDITIONS.existsIn(node.description().maxLogFormat()))) {
             return;
         }
         for (var clock : manager.clocks()) {

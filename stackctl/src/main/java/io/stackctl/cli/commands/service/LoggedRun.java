@@ -9,7 +9,7 @@ import io.stackctl.cli.framework.Limits;
 import io.stackctl.cli.framework.Terminal;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Task;
-import io.stackctl.spec.project.RunAttachment;
+import io.stackctl.cluster.format.Feature;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class LoggedRun {
     /** The format is 0 until a node has described itself. */
     static boolean isTooOld(Node node) {
         int format = node.description().maxLogFormat();
-        return format > 0 && format < RunAttachment.FORMAT;
+        return format > 0 && !Feature.ATTACHED_RUNS.existsIn(format);
     }
 
     static CommandException unsupported(Node node, String consequence) {

@@ -1,13 +1,14 @@
 package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.RemoteCommand;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.Limits;
-import io.stackctl.cluster.Node;
+import io.stackctl.cluster.format.Feature;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,12 +31,6 @@ import picocli.CommandLine.Parameters;
 public final class PortForwardCommand implements Callable<Integer> {
     private static final String LOOPBACK = "127.0.0.1";
     private static final int MAX_PORT = 65_535;
-
-    /**
-     * The first Raft log format whose managers support port forwarding. Older managers would treat the request as an
-     * exec with an empty command.
-     */
-    private static final int MIN_FORMAT = 8;
 
     /** Half of a node's limit on concurrent exec sessions, so that exec still works. Further connections wait. */
     private static final int MAX_CONNECTIONS = 32;
@@ -98,12 +93,11 @@ public final class PortForwardCommand implements Callable<Integer> {
 
     private static void requireSupport(ClusterClient client)
             throws CommandException, ClusterException, InterruptedException {
-        for (var node : client.nodes().nodes()) {
-            int format = node.description().maxLogFormat();
-            if (node.role() == Node.Role.MANAGER && format > 0 && format < MIN_FORMAT) {
-                throw CommandException.error("manager " + node.description().hostname()
-                        + " is too old to forward ports; run stackctl cluster upgrade");
-            }
+        var tooOld = ManagerFormats.firstWithout(
+                Feature.PORT_FORWARDING, client.nodes().nodes());
+        if (tooOld.isPresent()) {
+            throw CommandException.error("manager " + tooOld.get().description().hostname()
+                    + " is too old to forward ports; run stackctl cluster upgrade");
         }
     }
 

@@ -2,6 +2,7 @@ package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses.DeployResult;
 import io.stackctl.cli.client.StackLock;
@@ -24,8 +25,8 @@ import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.CanarySize;
-import io.stackctl.cluster.Node;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Subject;
@@ -242,11 +243,9 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         if (spec.services().stream().noneMatch(service -> StandbyPolicy.isDeclaredIn(service.labels()))) {
             return;
         }
-        for (Node node : client.managers().nodes()) {
-            int format = node.description().maxLogFormat();
-            if (node.role() == Node.Role.MANAGER && format > 0 && format < StandbyPolicy.FORMAT) {
-                throw CommandException.error(StandbyConflicts.OLD_MANAGERS);
-            }
+        var managers = client.managers().nodes();
+        if (ManagerFormats.firstWithout(Feature.STANDBYS, managers).isPresent()) {
+            throw CommandException.error(StandbyConflicts.OLD_MANAGERS);
         }
     }
 

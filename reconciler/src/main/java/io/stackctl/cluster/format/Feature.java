@@ -1,0 +1,70 @@
+package io.stackctl.cluster.format;
+
+/** The features that need a newer manager, agent or client, each with the log format that added it. */
+public enum Feature {
+    MULTI_NODE_NETWORKS(2),
+    IMAGE_PLATFORMS(2),
+    /** Older nodes accept DNS records and published ports only as complete lists. */
+    FINE_GRAINED_DELTAS(2),
+    ATTACHED_CONTAINERS(3),
+    /** Operations other than exec. */
+    CONTAINER_OPERATIONS(3),
+    TASK_ACCESS_RECORDS(3),
+    ENCRYPTED_NETWORKS(4),
+    IPV6(5),
+    TASK_DNS_NAMES(6),
+    STORED_QUARANTINES(6),
+    /** Includes which client made a change. Older managers treat every client as an admin. */
+    GRANTS(7),
+    STORED_IMAGES(7),
+    ARCHIVES(7),
+    HOOKS_AND_DEVICES(7),
+    SUBMITTED_FORMS(7),
+    VOLUME_LOCATIONS(7),
+    VOLUME_COMMANDS(7),
+    /** Older nodes give up on a manager after the minimum timeout, whatever the interval. */
+    LONG_HEARTBEAT_INTERVALS(7),
+    /** Older nodes accept the nodes of the routing mesh only as a complete list. */
+    MESH_NODE_DELTAS(7),
+    ARCHIVE_SYNC(8),
+    BACKUPS(8),
+    DEPLOY_SCOPES(8),
+    LAST_SCHEDULED_RUN(8),
+    NODE_CONDITIONS(8),
+    SHARED_NAMESPACES(8),
+    TRUST_RULE_TRIGGERS(8),
+    WEBHOOKS(8),
+    DISK_LIMITS(8),
+    DATA_LOSS_FIELD(8),
+    ANONYMOUS_VOLUMES(8),
+    VOLUME_OWNERS(8),
+    VOLUME_LOSS_DETECTION(8),
+    DIRECT_VOLUME_TRANSFERS(8),
+    /** Older managers would treat the request as an exec with an empty command. */
+    PORT_FORWARDING(8),
+    ATTACHED_RUNS(9),
+    STANDBYS(9),
+    VOLUME_SYNC(9),
+    SKIPPED_SERVICES(9),
+    BACKUP_LINES(9),
+    HOST_DIRECTORY_BACKUPS(9),
+    REPOSITORY_DAMAGE(9),
+    EXTENDED_WEBHOOK_TYPES(9),
+    EXACT_VOLUME_SYNC(10),
+    VOLUME_PRESENCE_CHECKS(10);
+
+    private final int format;
+
+    Feature(int format) {
+        this.format = format;
+    }
+
+    public int format() {
+        return format;
+    }
+
+    /** Whether a cluster or peer with this format has the feature. False for 0: a node that has not described itself. */
+    public boolean existsIn(int logFormat) {
+        return logFormat >= format;
+    }
+}

@@ -1,0 +1,5 @@
+/** What each log format added. Not exported. The parent package depends on this one, so formats are plain numbers. */
+@NullMarked
+package io.stackctl.cluster.format;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,31 @@
+package io.stackctl.cli.client;
+
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.format.Feature;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds old managers. Ignores those with format 0, which have not reported their node description yet. */
+public final class ManagerFormats {
+    private ManagerFormats() {}
+
+    public static Optional<Node> oldest(List<Node> nodes) {
+        return describedManagers(nodes).min(Comparator.comparingInt(ManagerFormats::of));
+    }
+
+    public static Optional<Node> firstWithout(Feature feature, List<Node> nodes) {
+        return describedManagers(nodes)
+                .filter(node -> !feature.existsIn(of(node)))
+                .findFirst();
+    }
+
+    public static int of(Node manager) {
+        return manager.description().maxLogFormat();
+    }
+
+    private static Stream<Node> describedManagers(List<Node> nodes) {
+        return nodes.stream().filter(node -> node.role() == Node.Role.MANAGER && of(node) > 0);
+    }
+}
