@@ -8,11 +8,13 @@ import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -41,6 +43,15 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
+    /** Runs a short program whose time and memory do not depend on any data, so it keeps the daemon's OOM score. */
+    public static Result probe(List<String> command, Duration timeout)
+            throws IOException, InterruptedException, TimeoutException {
+        var result = withEnvironment(new Program(command), Map.of())
+                .allOutput(Redirect.PIPE)
+                .run(timeout, MAX_MESSAGE_BYTES);
+        return new Result(result.code(), result.output().excerpt());
+    }
+
     /** Starts a program whose stdout is data, to be read from {@link #output}. */
     public static ChildProcess startWithOutput(List<String> command) throws IOException {
         return new ChildProcess(new Program(command), Map.of(), Process::getErrorStream).withOrdinaryOomScore();
@@ -65,13 +76,17 @@ public final class ChildProcess implements AutoCloseable {
 
     private ChildProcess(Program builder, Map<String, String> environment, Function<Process, InputStream> diagnostics)
             throws IOException {
+        this.process = withEnvironment(builder, environment).start();
+        this.drained = Program.drain(diagnostics.apply(process), messages);
+    }
+
+    private static Program withEnvironment(Program program, Map<String, String> environment) {
         // Clear the environment, so that variables such as TAR_OPTIONS cannot change the result. Use the C locale,
         // because callers parse the program's messages.
-        builder.environment().clear();
-        builder.environment().putAll(environment);
-        builder.environment().put("LC_ALL", "C");
-        this.process = builder.start();
-        this.drained = Program.drain(diagnostics.apply(process), messages);
+        program.environment().clear();
+        program.environment().putAll(environment);
+        program.environment().put("LC_ALL", "C");
+        return program;
     }
 
     private ChildProcess withOrdinaryOomScore() {

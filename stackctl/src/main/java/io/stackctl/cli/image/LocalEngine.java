@@ -75,15 +75,11 @@ public record LocalEngine(Map<String, String> environment) {
     }
 
     public Program command(List<String> arguments) throws InterruptedException {
-        var command = new ArrayList<>(List.of(program()));
+        var command = new ArrayList<>(List.of(Programs.find("docker", environment)));
         command.addAll(arguments);
         var docker = new Program(command);
         docker.environment().putAll(DockerSsh.environment(environment));
         return docker;
-    }
-
-    public String program() {
-        return Programs.find("docker", environment);
     }
 
     /** Whether the engine responds. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -119,11 +120,10 @@ public final class Restic {
 
     /** The installed version, such as {@code 0.14.0}. May be called on any thread. */
     public static Optional<String> version() {
-        try (var restic = ChildProcess.start(List.of("restic", "version"))) {
-            return restic.process().waitFor(VERSION_TIMEOUT)
-                    ? Optional.of(find(VERSION, restic.await().messages()))
-                    : Optional.empty();
-        } catch (IOException _) {
+        try {
+            var result = ChildProcess.probe(List.of("restic", "version"), VERSION_TIMEOUT);
+            return Optional.of(find(VERSION, result.messages()));
+        } catch (IOException | TimeoutException _) {
             return Optional.empty();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -12,8 +12,10 @@ import io.stackctl.node.volume.files.SwapObstacles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public record Scratch(Path path) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scratch.class);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMinutes(1);
     private static final String PREFIX = PrivateDirectories.SCRATCH_PREFIX;
     private static final String PROCESS_PREFIX = PREFIX + UUID.randomUUID() + "-";
 
@@ -117,8 +120,12 @@ public record Scratch(Path path) implements AutoCloseable {
 
     public boolean hasReflinks() throws IOException, InterruptedException {
         var probe = Files.writeString(path.resolve(".probe"), "probe");
-        try (var cp = ChildProcess.start(List.of("cp", "--reflink=always", probe.toString(), probe + "-copy"))) {
-            return cp.await().code() == 0;
+        var command = List.of("cp", "--reflink=always", probe.toString(), probe + "-copy");
+        try {
+            return ChildProcess.probe(command, PROBE_TIMEOUT).code() == 0;
+        } catch (TimeoutException _) {
+            // Ordinary copies work on every file system.
+            return false;
         }
     }
 

@@ -5,12 +5,14 @@ import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.volume.mirror.CopyFailure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
 /** Runs one end of rsync on a tunnel. Each node chooses its own arguments. The target is the client, so the filters are its own too. */
@@ -49,6 +51,8 @@ final class Rsync {
         void run() throws IOException, InterruptedException;
     }
 
+    private static final Duration VERSION_TIMEOUT = Duration.ofMinutes(1);
+
     private Rsync() {}
 
     static void requireInstalled() throws CopyFailure, InterruptedException {
@@ -57,9 +61,13 @@ final class Rsync {
         }
     }
 
-    private static boolean isInstalled() throws InterruptedException {
-        try (var rsync = ChildProcess.start(List.of("rsync", "--version"))) {
-            return SUPPORTED_VERSION.matcher(rsync.await().messages()).find();
+    private static boolean isInstalled() throws CopyFailure, InterruptedException {
+        try {
+            var result = ChildProcess.probe(List.of("rsync", "--version"), VERSION_TIMEOUT);
+            return SUPPORTED_VERSION.matcher(result.messages()).find();
+        } catch (TimeoutException _) {
+            throw new CopyFailure(
+                    "`rsync --version` did not finish in time; check the load and the disks of that node");
         } catch (IOException _) {
             return false;
         }
