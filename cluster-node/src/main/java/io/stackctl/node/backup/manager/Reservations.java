@@ -6,17 +6,17 @@ import io.stackctl.backup.BackupSource;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.node.volume.manager.ReservationTable;
+import io.stackctl.node.volume.manager.ReservationTable.Reservation;
 import io.stackctl.wire.retry.Deadline;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Keeps the leader's operations from using the same volume, node or repository at once. */
-final class Reservations extends ReservationTable<Reservations.LockSet> {
-    Reservations() {
-        super(LockSet::conflictsWith);
-    }
+final class Reservations {
+    private final ReservationTable<LockSet> table = new ReservationTable<>(LockSet::conflictsWith);
 
     /**
      * The resources that an operation locks exclusively, and the repositories that it uses.
@@ -113,8 +113,16 @@ final class Reservations extends ReservationTable<Reservations.LockSet> {
         held.giveWayTo(wanted -> Collections.disjoint(held.claim().repositories(), wanted.repositories()));
     }
 
+    boolean isFree(LockSet locks) {
+        return table.isFree(locks);
+    }
+
+    Optional<Reservation<LockSet>> tryReserve(LockSet locks) {
+        return table.tryReserve(locks);
+    }
+
     int sharedLockCount(String repository) {
-        return holders(locks -> locks.repositories().contains(repository)).size();
+        return table.holders(locks -> locks.repositories().contains(repository)).size();
     }
 
     Reservation<LockSet> reserve(LockSet locks, Operation operation) throws StatusException, InterruptedException {
@@ -129,7 +137,7 @@ final class Reservations extends ReservationTable<Reservations.LockSet> {
         String reported = "another backup operation";
         var reservation = tryReserve(locks);
         while (reservation.isEmpty()) {
-            String awaited = blocker(locks)
+            String awaited = table.blocker(locks)
                     .map(other -> other.describe(name -> admin || locks.names().contains(name)))
                     .orElse(reported);
             if (!awaited.equals(reported)) {

@@ -7,11 +7,11 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** The claims that the leader's operations hold. The table's monitor guards them, and is notified of each release. */
-public abstract class ReservationTable<C> {
+public final class ReservationTable<C> {
     private final List<Reservation<C>> held = new ArrayList<>();
     private final BiPredicate<C, C> conflict;
 
-    protected ReservationTable(BiPredicate<C, C> conflict) {
+    public ReservationTable(BiPredicate<C, C> conflict) {
         this.conflict = conflict;
     }
 
@@ -48,22 +48,22 @@ public abstract class ReservationTable<C> {
         }
     }
 
-    protected final synchronized List<Reservation<C>> holders(Predicate<C> claims) {
+    public synchronized List<Reservation<C>> holders(Predicate<C> claims) {
         return held.stream().filter(other -> claims.test(other.claim)).toList();
     }
 
-    protected final synchronized Optional<C> blocker(C wanted) {
+    public synchronized Optional<C> blocker(C wanted) {
         return held.stream()
                 .filter(other -> conflict.test(other.claim, wanted) && !other.mayPass.test(wanted))
                 .map(Reservation::claim)
                 .findFirst();
     }
 
-    public final boolean isFree(C wanted) {
+    public boolean isFree(C wanted) {
         return blocker(wanted).isEmpty();
     }
 
-    public final synchronized Optional<Reservation<C>> tryReserve(C wanted) {
+    public synchronized Optional<Reservation<C>> tryReserve(C wanted) {
         if (!isFree(wanted)) {
             return Optional.empty();
         }

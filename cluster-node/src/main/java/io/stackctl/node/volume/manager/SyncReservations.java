@@ -3,6 +3,7 @@ package io.stackctl.node.volume.manager;
 import io.grpc.StatusException;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.rpc.StreamingCalls;
+import io.stackctl.node.volume.manager.ReservationTable.Reservation;
 import io.stackctl.standby.StandbyWork;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,7 +12,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Lets one operation of the leader at a time work on a volume's synced copies. */
-final class SyncReservations extends ReservationTable<SyncReservations.Claim> {
+final class SyncReservations {
+    /** Its monitor also guards {@link #awaited}. */
+    private final ReservationTable<Claim> table = new ReservationTable<>(Claim::overlaps);
+
     /** Moves that are waiting take precedence, because a large volume's standby may be due all the time. */
     private final List<Claim> awaited = new ArrayList<>();
 
@@ -26,35 +30,37 @@ final class SyncReservations extends ReservationTable<SyncReservations.Claim> {
         }
     }
 
-    SyncReservations() {
-        super(Claim::overlaps);
+    Optional<Reservation<Claim>> tryReserve(List<String> volumes) {
+        synchronized (table) {
+            var claim = new Claim(volumes, Optional.empty());
+            return awaited.stream().anyMatch(claim::overlaps) ? Optional.empty() : table.tryReserve(claim);
+        }
     }
 
-    synchronized Optional<Reservation<Claim>> tryReserve(List<String> volumes) {
-        var claim = new Claim(volumes, Optional.empty());
-        return awaited.stream().anyMatch(claim::overlaps) ? Optional.empty() : tryReserve(claim);
-    }
-
-    synchronized Optional<Reservation<Claim>> tryReserve(StandbyWork.CopyJob job) {
-        boolean needsAdmission =
-                job.keep().isPresent() && job.volumes().stream().allMatch(this::isHeld);
-        return needsAdmission ? tryReserve(new Claim(job.volumes(), Optional.of(job.to()))) : tryReserve(job.volumes());
+    Optional<Reservation<Claim>> tryReserve(StandbyWork.CopyJob job) {
+        synchronized (table) {
+            boolean needsAdmission =
+                    job.keep().isPresent() && job.volumes().stream().allMatch(this::isHeld);
+            return needsAdmission
+                    ? table.tryReserve(new Claim(job.volumes(), Optional.of(job.to())))
+                    : tryReserve(job.volumes());
+        }
     }
 
     private boolean isHeld(String volume) {
-        return !holders(claim -> claim.volumes().contains(volume)).isEmpty();
+        return !table.holders(claim -> claim.volumes().contains(volume)).isEmpty();
     }
 
     /** The job must hold its reservation. */
     boolean isBesideMove(StandbyWork.CopyJob job) {
-        return !holders(claim -> claim.updatesAnyOf(job.volumes())).isEmpty();
+        return !table.holders(claim -> claim.updatesAnyOf(job.volumes())).isEmpty();
     }
 
     /** Admits standby updates during a part of a move that has reserved the volumes, and then waits for the last one. */
     void admitUpdatesDuring(List<String> volumes, NodeId target, AbortCheck abortCheck, StreamingCalls.Work work)
             throws StatusException, InterruptedException {
         Reservation<Claim> move =
-                holders(new Claim(volumes, Optional.empty())::equals).getFirst();
+                table.holders(new Claim(volumes, Optional.empty())::equals).getFirst();
         move.giveWayTo(claim ->
                 claim.updatedNode().filter(node -> !node.equals(target)).isPresent());
         try {
@@ -76,22 +82,25 @@ final class SyncReservations extends ReservationTable<SyncReservations.Claim> {
         return await(new Claim(volumes, Optional.empty()), client);
     }
 
-    private synchronized Reservation<Claim> await(Claim claim, AbortCheck abortCheck)
-            throws StatusException, InterruptedException {
-        awaited.add(claim);
-        try {
-            awaitRelease(claim::overlaps, abortCheck);
-            return tryReserve(claim).orElseThrow();
-        } finally {
-            awaited.remove(claim);
+    private Reservation<Claim> await(Claim claim, AbortCheck abortCheck) throws StatusException, InterruptedException {
+        synchronized (table) {
+            awaited.add(claim);
+            try {
+                awaitRelease(claim::overlaps, abortCheck);
+                return table.tryReserve(claim).orElseThrow();
+            } finally {
+                awaited.remove(claim);
+            }
         }
     }
 
-    private synchronized void awaitRelease(Predicate<Claim> claims, AbortCheck abortCheck)
+    private void awaitRelease(Predicate<Claim> claims, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
-        while (!holders(claims).isEmpty()) {
-            abortCheck.check();
-            wait(VolumeLimits.POLL_INTERVAL.toMillis());
+        synchronized (table) {
+            while (!table.holders(claims).isEmpty()) {
+                abortCheck.check();
+                table.wait(VolumeLimits.POLL_INTERVAL.toMillis());
+            }
         }
     }
 }
