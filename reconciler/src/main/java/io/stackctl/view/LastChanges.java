@@ -5,7 +5,9 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Table;
 import java.util.ArrayList;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -59,9 +61,25 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
     /** Whether the node's desired state or registry credentials may have changed after the revision of {@code known}. */
     public boolean concern(NodePicture known) {
         var since = known.revision();
-        return shared.compareTo(since) > 0
-                || isAfter(nodes, known.node(), since)
-                || known.zones().keySet().stream().anyMatch(network -> isAfter(networks, network, since));
+        return shared.compareTo(since) > 0 || isAfter(nodes, known.node(), since) || concernNetworks(known);
+    }
+
+    /** Omits the networks that last changed in this revision or earlier, which makes {@link #concern} cheaper. */
+    public LastChanges after(Revision revision) {
+        var later = new TreeMap<NetworkId, Revision>();
+        networks.forEach((network, changed) -> {
+            if (changed.compareTo(revision) > 0) {
+                later.put(network, changed);
+            }
+        });
+        return new LastChanges(shared, nodes, TableMap.tableOf(later));
+    }
+
+    private boolean concernNetworks(NodePicture known) {
+        Map<NetworkId, DnsZone> zones = known.zones();
+        var candidates =
+                networks.size() < zones.size() ? networks.keys().filter(zones::containsKey) : zones.keySet().stream();
+        return candidates.anyMatch(network -> isAfter(networks, network, known.revision()));
     }
 
     @SuppressWarnings("ReferenceEquality") // An equal but distinct object only costs an extra comparison per node.

@@ -6,6 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Ipv4Address;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,14 +25,30 @@ final class NodeStateAssembler {
     private Table<NetworkId, Table<Ipv4Address, String>> endpoints = Table.empty();
     private Table<NetworkId, Table<Ipv4Address, List<Ipv4Address>>> virtualIps = Table.empty();
 
-    /** {@code anyAttachable}: whether one of the networks has or had address ranges, which nodes get without a task. */
-    private record ChangedNetworks(Set<NetworkId> ids, boolean anyAttachable) {
+    /**
+     * The networks that differ between two states.
+     *
+     * @param reconfigured those that may also have other settings on the nodes that already had them
+     * @param anyAttachable whether one of them has or had address ranges, which nodes get without a task
+     */
+    private record ChangedNetworks(Set<NetworkId> ids, Set<NetworkId> reconfigured, boolean anyAttachable) {
         static ChangedNetworks between(Pictures before, Pictures after) {
             Set<NetworkId> ids = new LinkedHashSet<>();
             before.state().networks().forEachChange(after.state().networks(), (id, _) -> ids.add(id), ids::add);
             boolean anyAttachable = ids.stream().anyMatch(id -> hasRanges(before, id) || hasRanges(after, id));
+            Set<NetworkId> reconfigured = new LinkedHashSet<>(ids);
+            reconfigured.removeIf(id -> onlyGainedAddresses(before, after, id));
             LastChanges.collectNetworks(before.common(), after.common(), ids);
-            return new ChangedNetworks(ids, anyAttachable);
+            return new ChangedNetworks(ids, reconfigured, anyAttachable);
+        }
+
+        private static boolean onlyGainedAddresses(Pictures before, Pictures after, NetworkId id) {
+            var old = before.state().networks().get(id).orElse(null);
+            var current = after.state().networks().get(id).orElse(null);
+            return old != null
+                    && current != null
+                    && current.gateways().entrySet().containsAll(old.gateways().entrySet())
+                    && current.with(old.gateways(), old.lastGiven()).equals(old);
         }
 
         private static boolean hasRanges(Pictures views, NetworkId id) {
@@ -74,13 +91,26 @@ final class NodeStateAssembler {
         endpoints = TableMap.tableOf(known.endpoints());
         virtualIps = TableMap.tableOf(known.services());
         var changed = comparisons.between(before, views, CHANGED_NETWORKS);
-        known.zones().forEach((id, _) -> {
-            if (changed.ids().contains(id)) {
-                put(id);
+        for (var id : changed.ids().size() < zones.size()
+                ? changed.ids()
+                : known.zones().keySet()) {
+            if (changed.ids().contains(id) && zones.contains(id)) {
+                update(id, changed);
             }
-        });
-        if (changed.anyAttachable() || !tasks.equals(TableMap.tableOf(known.tasks()))) {
+        }
+        var knownTasks = TableMap.tableOf(known.tasks());
+        var readdressed = new ArrayList<TaskKey>();
+        knownTasks.forEachChange(
+                tasks,
+                (old, current) -> old.addresses().equals(current.addresses()),
+                (key, _) -> readdressed.add(key),
+                readdressed::add);
+        if (changed.anyAttachable() || readdressed.stream().anyMatch(knownTasks::contains)) {
             joinAndLeaveNetworks();
+        } else {
+            // A node that only gained tasks leaves no network.
+            readdressed.forEach(
+                    key -> tasks.get(key).orElseThrow().addresses().forEach(address -> put(address.network())));
         }
         return build();
     }
@@ -108,12 +138,23 @@ final class NodeStateAssembler {
         return ids;
     }
 
+    private void update(NetworkId id, ChangedNetworks changed) {
+        if (changed.reconfigured().contains(id) || !networks.contains(id)) {
+            put(id);
+        } else {
+            putAddresses(id, endpoints.contains(id));
+        }
+    }
+
     private void put(NetworkId id) {
-        var common = views.common();
         var network = Assignments.of(views.state(), id, node);
-        boolean spansNodes = network.flatMap(NetworkAssignment::tunnel).isPresent();
-        var zone = common.zones().of(id);
         networks = network.isPresent() ? networks.with(id, network.get()) : networks.without(id);
+        putAddresses(id, network.flatMap(NetworkAssignment::tunnel).isPresent());
+    }
+
+    private void putAddresses(NetworkId id, boolean spansNodes) {
+        var common = views.common();
+        var zone = common.zones().of(id);
         endpoints = spansNodes ? endpoints.with(id, common.endpoints().of(id)) : endpoints.without(id);
         virtualIps = spansNodes ? virtualIps.with(id, common.services().of(id)) : virtualIps.without(id);
         zones = zones.with(id, supportsVirtualIps && spansNodes ? zone.toServices() : zone.toTasks());

@@ -8,6 +8,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
@@ -109,12 +110,22 @@ public record Pictures(
         var rerouted = changed.nodes().stream()
                 .filter(node -> !hasSameNetworking(after, node))
                 .toList();
+        // The tasks of a lost node keep their names and routes until the reconciler changes them.
+        boolean meshChanged = !rerouted.isEmpty()
+                || changed.nodes().stream()
+                        .anyMatch(node -> TransitNodes.isDown(state, node) != TransitNodes.isDown(after, node));
         var tasks = new TreeSet<>(changed.tasks());
         for (var node : rerouted) {
             byNode.get(node).ifPresent(assignments -> assignments.keys().forEach(tasks::add));
         }
         var services = new TreeSet<>(changed.services());
-        tasks.forEach(key -> services.add(key.service()));
+        var withOtherBackends = new TreeSet<>(changed.services());
+        for (var key : tasks) {
+            services.add(key.service());
+            if (isServing(state, key) || isServing(after, key)) {
+                withOtherBackends.add(key.service());
+            }
+        }
 
         var bridgeNetworks = NodeBridges.changedNetworks(state, after, changed.networks(), changed.nodes());
         var attachedNetworks = new TreeSet<NetworkId>();
@@ -127,8 +138,15 @@ public record Pictures(
                         changed.services(),
                         attachedNetworks,
                         withBridges(endpoints(guard, attached, after, tasks), after, bridgeNetworks),
-                        rerouted.isEmpty() ? common.nodes() : TransitNodes.of(after),
-                        addresses(guard, after, services));
+                        meshChanged ? TransitNodes.of(after) : common.nodes(),
+                        addresses(guard, after, withOtherBackends));
+    }
+
+    private static boolean isServing(ClusterState state, TaskKey key) {
+        return state.tasks()
+                .get(key)
+                .filter(task -> task.serving() instanceof Serving.In)
+                .isPresent();
     }
 
     /** The objects that a transaction changed, directly or through their spec, files or network names. */
@@ -202,7 +220,6 @@ public record Pictures(
     private boolean hasSameNetworking(ClusterState after, NodeId node) {
         return Endpoints.address(state, node).equals(Endpoints.address(after, node))
                 && transit(state, node).equals(transit(after, node))
-                && TransitNodes.isDown(state, node) == TransitNodes.isDown(after, node)
                 && TransitNodes.key(state, node).equals(TransitNodes.key(after, node))
                 && TransitNodes.hasIpv6(state, node) == TransitNodes.hasIpv6(after, node)
                 && TaskHostname.expandsIdentically(state, after, node);

@@ -58,6 +58,16 @@ public final class NodeLimits {
                 : atLeast(configured, interval.multipliedBy(Limits.HEARTBEATS_PER_DOWN_TIMEOUT));
     }
 
+    /** How far apart the timeouts of nodes that failed together can be. Zero in a small cluster, which does not wait for all. */
+    public static Duration jointFailureWindow(int nodes) {
+        return nodes < LARGE_CLUSTER ? Duration.ZERO : heartbeatInterval(nodes).multipliedBy(2);
+    }
+
+    /** How long an update that no task waits for may be held back. Zero in a small cluster. */
+    public static Duration maxUpdateDeferral(int nodes) {
+        return nodes < LARGE_CLUSTER ? Duration.ZERO : heartbeatInterval(nodes);
+    }
+
     /** {@link #FIND_LEADER_TIMEOUT}, extended above 500 nodes: probing thousands of nodes takes a busy leader longer. */
     public static Duration findLeaderTimeout(int nodes) {
         return atLeast(FIND_LEADER_TIMEOUT, Duration.ofMillis(10L * nodes));

@@ -1,5 +1,6 @@
 package io.stackctl.wire;
 
+import com.google.protobuf.ByteString;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.DnsHost;
@@ -12,10 +13,11 @@ import java.util.SortedMap;
 final class DnsHostCodec {
     private DnsHostCodec() {}
 
+    /** Texts are set as bytes, or they would be encoded again for each node that is sent the message. */
     static DnsHostMessage toMessage(Ipv4Address address, DnsHost host) {
         var message = DnsHostMessage.newBuilder()
                 .setAddress(address.bits())
-                .setName(host.name())
+                .setNameBytes(ByteString.copyFromUtf8(host.name()))
                 .addAllAliases(host.aliases())
                 .setState(
                         switch (host.state()) {
@@ -24,8 +26,8 @@ final class DnsHostCodec {
                             case ASSIGNED -> DnsHostStateMessage.DNS_HOST_STATE_ASSIGNED;
                             case STOPPING -> DnsHostStateMessage.DNS_HOST_STATE_STOPPING;
                         });
-        host.service().map(ServiceId::value).ifPresent(message::setServiceId);
-        host.stack().ifPresent(message::setStack);
+        host.service().map(ServiceId::value).map(ByteString::copyFromUtf8).ifPresent(message::setServiceIdBytes);
+        host.stack().map(ByteString::copyFromUtf8).ifPresent(message::setStackBytes);
         host.virtualIp().map(Ipv4Address::bits).ifPresent(message::setVirtualIp);
         return message.build();
     }

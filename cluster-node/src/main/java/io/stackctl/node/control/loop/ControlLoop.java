@@ -46,6 +46,8 @@ public final class ControlLoop implements AutoCloseable {
     private final Optional<SafeMode> safeMode;
     private final Quarantines quarantines;
     private final BlockingQueue<Message> queue = new ArrayBlockingQueue<>(LoopLimits.QUEUE_CAPACITY);
+    private final MessageBatches batches = new MessageBatches(
+            timeout -> timeout > 0 ? queue.poll(timeout, TimeUnit.NANOSECONDS) : queue.poll(), System::nanoTime);
     private final Thread thread;
     private final DurationHistogram iterationTimes = new DurationHistogram();
     private final DurationHistogram writeTimes = new DurationHistogram();
@@ -340,35 +342,10 @@ public final class ControlLoop implements AutoCloseable {
 
     /** Returns the queued messages. Waits for at least one, unless it is time to wake up or to check the wall clock. */
     private List<Message> nextBatch(Leadership leadership, Optional<Instant> wakeAt) throws InterruptedException {
-        var batch = new ArrayList<Message>();
         var first =
                 wakeAt.isEmpty() ? queue.take() : queue.poll(waitNanos(leadership, wakeAt.get()), TimeUnit.NANOSECONDS);
-        // Messages after the end of a term, in particular the start of the next term, must not join this batch.
-        var message = first;
-        long maxGap = LoopLimits.BATCH_DELAY_PER_NODE.toNanos()
-                * store.state().nodes().size();
         long untilTick = wakeAt.map(due -> waitNanos(leadership, due)).orElse(Long.MAX_VALUE);
-        // The replies to one round of updates arrive in a burst. Splitting it would split each later step of their
-        // tasks.
-        var collectUntil = Deadline.after(
-                Duration.ofNanos(Math.clamp(untilTick, maxGap, maxGap * LoopLimits.MAX_BATCH_DELAY_MULTIPLE)));
-        int counted = 0;
-        while (message != null) {
-            batch.add(message);
-            counted += message instanceof Message.RevisionApplied || message instanceof Message.UpdateDelayed ? 0 : 1;
-            if (message instanceof Message.LeaderStopped
-                    || counted == LoopLimits.MAX_MESSAGES_PER_ITERATION
-                    || batch.size() == LoopLimits.QUEUE_CAPACITY) {
-                break;
-            }
-            if (!(message instanceof Message.OfNode)) {
-                collectUntil = Deadline.expired();
-            }
-            // A batch with a request never waits, so an interrupt leaves no request unanswered.
-            long remaining = Math.min(maxGap, collectUntil.remainingNanos());
-            message = remaining > 0 ? queue.poll(remaining, TimeUnit.NANOSECONDS) : queue.poll();
-        }
-        return batch;
+        return batches.startingWith(first, store.state().nodes().size(), untilTick);
     }
 
     private static long waitNanos(Leadership leadership, Instant until) {

@@ -154,6 +154,7 @@ final class NodeLiveness {
      */
     List<Change> changes(ClusterState state, Instant now) {
         var changes = new ArrayList<Change>();
+        boolean anyDue = wakeAt(state).filter(due -> !now.isBefore(due)).isPresent();
         for (var node : state.nodes()) {
             if (changes.size() == NodeLimits.MAX_CHANGED_PER_ITERATION) {
                 break;
@@ -162,7 +163,8 @@ final class NodeLiveness {
             boolean connected = liveness.map(LivenessRecord::connected).orElse(false);
             if (connected && node.status().state() != Node.State.READY) {
                 changes.add(put(node, Node.State.READY, "", now));
-            } else if (!connected
+            } else if (anyDue
+                    && !connected
                     && node.status().state() != Node.State.DOWN
                     && !now.isBefore(markDownAt(state, node, liveness))) {
                 changes.add(put(node, Node.State.DOWN, "no session with its daemon", now));
@@ -171,14 +173,27 @@ final class NodeLiveness {
         return changes;
     }
 
-    /** Returns when the next silent node is due to be marked down. */
+    /**
+     * Returns when silent nodes are next marked down. Nodes that fail together time out in the order of their last
+     * heartbeats. A large cluster waits for the last of them, so that it repairs each service only once.
+     */
     Optional<Instant> wakeAt(ClusterState state) {
+        List<Instant> deadlines = deadlines(state);
+        if (deadlines.isEmpty()) {
+            return Optional.empty();
+        }
+        Instant limit = Collections.min(deadlines)
+                .plus(NodeLimits.jointFailureWindow(state.nodes().size()));
+        return deadlines.stream().filter(deadline -> !deadline.isAfter(limit)).max(Instant::compareTo);
+    }
+
+    private List<Instant> deadlines(ClusterState state) {
         return state.nodes()
                 .values()
                 .filter(node -> node.status().state() != Node.State.DOWN)
                 .filter(node -> !recordOf(node).map(LivenessRecord::connected).orElse(false))
                 .map(node -> markDownAt(state, node, recordOf(node)))
-                .min(Instant::compareTo);
+                .toList();
     }
 
     private Optional<LivenessRecord> recordOf(Node node) {
@@ -232,7 +247,7 @@ final class NodeLiveness {
      * recently.
      */
     private Instant reconnectDeadline(ClusterState state, Node node, Duration timeout) {
-        if (state.nodes().size() < NodeLimits.LARGE_CLUSTER) {
+        if (state.nodes().size() < NodeLimits.LARGE_CLUSTER || outlastedReconnections(state, node)) {
             return termStart;
         }
         if (recordOf(node).flatMap(LivenessRecord::probe).orElse(ProbeResult.OPENED) == ProbeResult.OPENED) {
@@ -240,6 +255,15 @@ final class NodeLiveness {
         }
         var last = lastReached.get(node.id());
         return last == null ? termStart : Collections.min(List.of(last.plus(timeout), reconnectWindowEnd(state)));
+    }
+
+    /** Whether the node's session still worked a heartbeat after the last node had connected. */
+    private boolean outlastedReconnections(ClusterState state, Node node) {
+        Instant calmAt = latestFirstConnectionAt.plus(
+                NodeLimits.heartbeatInterval(state.nodes().size()));
+        return recordOf(node)
+                .filter(liveness -> liveness.lastContact.isAfter(calmAt))
+                .isPresent();
     }
 
     /**

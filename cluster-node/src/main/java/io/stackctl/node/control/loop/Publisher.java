@@ -43,6 +43,9 @@ public final class Publisher implements Store.Listener {
     /** Written before {@link #nodeStates}, so that it is never older than the node states that a reader has seen. */
     private volatile LastChanges lastChanges = LastChanges.everything(Revision.ZERO);
 
+    /** Also written before {@link #nodeStates}. */
+    private volatile Revision lastUrgent = Revision.ZERO;
+
     private volatile List<String> managers = List.of();
     private volatile SoonServingTasks soonServing = SoonServingTasks.NONE;
     private volatile boolean closed;
@@ -86,7 +89,7 @@ public final class Publisher implements Store.Listener {
     public UpdateRounds.Round latest() {
         boolean hadNodeStates = hasNodeStates;
         var latest = nodeStates;
-        return new UpdateRounds.Round(latest, lastChanges, hadNodeStates && hasNodeStates);
+        return new UpdateRounds.Round(latest, lastChanges, hadNodeStates && hasNodeStates, lastUrgent);
     }
 
     public TermStartState termStart() {
@@ -170,6 +173,9 @@ public final class Publisher implements Store.Listener {
     @Override
     public void applied(ClusterState before, ClusterState after, Transaction transaction) {
         termStart.applied(after);
+        if (UrgentChanges.anyIn(before, transaction.changes())) {
+            lastUrgent = after.revision();
+        }
         if (hasNodeStates) {
             soonServing = soonServing.next(after, transaction.changes());
             var next = containedStates.next(nodeStates, after, transaction.changes());
@@ -263,6 +269,7 @@ public final class Publisher implements Store.Listener {
     }
 
     private void publish(ClusterState state, Optional<Pictures> next) {
+        lastUrgent = state.revision();
         publish(state, next, LastChanges.everything(state.revision()));
     }
 }

@@ -1,16 +1,20 @@
 package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.LastChanges;
+import io.stackctl.view.NodePicture;
 import io.stackctl.view.Pictures;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -29,15 +33,47 @@ public final class UpdateRounds {
     private static final int MAX_MULTIPLE = 5;
 
     private static final Round NONE =
-            new Round(Pictures.of(ClusterState.EMPTY), LastChanges.everything(Revision.ZERO), false);
+            new Round(Pictures.of(ClusterState.EMPTY), LastChanges.everything(Revision.ZERO), false, Revision.ZERO);
 
     /**
      * A state for sessions to send.
      *
      * @param changes never older than {@code nodeStates}
      * @param sendable false if {@code nodeStates} holds only the cluster state; see {@link Publisher#hasNodeStates}
+     * @param lastUrgent the latest revision with {@link UrgentChanges}; never older than that of {@code nodeStates}
+     * @param recent the part of {@code changes} that came after the revision {@code previous}
      */
-    public record Round(Pictures nodeStates, LastChanges changes, boolean sendable) {
+    public record Round(
+            Pictures nodeStates,
+            LastChanges changes,
+            boolean sendable,
+            Revision lastUrgent,
+            Revision previous,
+            LastChanges recent) {
+        Round(Pictures nodeStates, LastChanges changes, boolean sendable, Revision lastUrgent) {
+            this(nodeStates, changes, sendable, lastUrgent, Revision.ZERO, changes);
+        }
+
+        Round following(Revision earlier) {
+            return new Round(nodeStates, changes, sendable, lastUrgent, earlier, changes.after(earlier));
+        }
+
+        /** Whether a desired node state that was still right in the revision {@code validThrough} may have changed. */
+        public boolean concerns(NodePicture known, Revision validThrough) {
+            return (validThrough.compareTo(previous) >= 0 ? recent : changes).concern(known);
+        }
+
+        /** Whether the node's changes since {@code sent} may wait for a later round. Those to its own tasks never do. */
+        public boolean canWait(NodeId node, Pictures sent) {
+            return maxDeferral().isPositive()
+                    && lastUrgent.compareTo(sent.state().revision()) <= 0
+                    && sent.byNode().get(node).equals(nodeStates.byNode().get(node));
+        }
+
+        public Duration maxDeferral() {
+            return NodeLimits.maxUpdateDeferral(nodeStates.state().nodes().size());
+        }
+
         public Revision revision() {
             return nodeStates.state().revision();
         }
@@ -47,7 +83,10 @@ public final class UpdateRounds {
     private final LongSupplier nanos;
     private final ComparisonCache comparisons = new ComparisonCache(LoopLimits.MAX_SHARED_RESULTS);
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition startedOrUnwatched = lock.newCondition();
+
+    /** Each session has its own condition, because a timeout on a shared one visits every waiter. */
+    private final SequencedSet<Condition> waiting = new LinkedHashSet<>();
+
     private Round current = NONE;
     private long startedAt;
     private long endsAt;
@@ -81,16 +120,28 @@ public final class UpdateRounds {
                     return current;
                 }
                 if (watched) {
-                    var _ = startedOrUnwatched.awaitNanos(remaining);
+                    awaitSignal(remaining);
                 } else {
                     watch(remaining);
                 }
             }
         } finally {
-            if (!watched) {
-                startedOrUnwatched.signal();
+            if (!watched && !waiting.isEmpty()) {
+                waiting.removeFirst().signal();
             }
             lock.unlock();
+        }
+    }
+
+    /** Waits until a round starts, or until no session watches for it. */
+    @SuppressWarnings("WaitNotInLoop") // The caller has the loop.
+    private void awaitSignal(long timeoutNanos) throws InterruptedException {
+        Condition signal = lock.newCondition();
+        waiting.add(signal);
+        try {
+            var _ = signal.awaitNanos(timeoutNanos);
+        } finally {
+            waiting.remove(signal);
         }
     }
 
@@ -117,12 +168,13 @@ public final class UpdateRounds {
         if (now - endsAt < 0 || publisher.state().revision().equals(current.revision())) {
             return;
         }
-        current = publisher.latest();
+        current = publisher.latest().following(current.revision());
         comparisons.clear();
         startedAt = now;
         updates = 0;
         endsAt = now + currentLength(Duration.ZERO);
-        startedOrUnwatched.signalAll();
+        waiting.forEach(Condition::signal);
+        waiting.clear();
     }
 
     /** Extends the round for an update that was just sent. {@code heldBack} is how long it was delayed on purpose. */

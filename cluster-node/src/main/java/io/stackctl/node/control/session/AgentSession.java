@@ -13,6 +13,7 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.UpdateRounds;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.metrics.Activity;
 import io.stackctl.view.NodePicture;
@@ -65,8 +66,15 @@ public final class AgentSession {
     /** The last desired state that was computed, if no part of it was omitted from the update. */
     private Optional<SentState> lastSentState = Optional.empty();
 
+    /** When the update that is being held back must be sent. */
+    private Optional<Deadline> deferredUntil = Optional.empty();
+
     /** {@code source} is the latest state that is known to give the node {@code nodeState}. */
-    private record SentState(NodePicture nodeState, Pictures source) {}
+    private record SentState(NodePicture nodeState, Pictures source) {
+        Revision validThrough() {
+            return source.state().revision();
+        }
+    }
 
     /**
      * Identifies the desired node state that the agent already had when it connected. Cleared when the first update is
@@ -81,6 +89,7 @@ public final class AgentSession {
     private volatile boolean handlingMessage;
     private volatile long lastMessageAt = System.nanoTime();
     private final HeartbeatInterval heartbeatInterval;
+    private final LeasedTasks leases;
 
     /**
      * The number of messages that arrived at least {@code FRESH_MESSAGE_GAP} after the previous one, and so were not
@@ -138,6 +147,7 @@ public final class AgentSession {
         this.permits = permits;
         this.outbox = outbox;
         this.term = loop.leaderTerm();
+        this.leases = new LeasedTasks(node);
         this.heartbeatInterval = new HeartbeatInterval(desiredHeartbeat(publisher.nodeStates()));
     }
 
@@ -230,7 +240,7 @@ public final class AgentSession {
      */
     private Duration desiredHeartbeat(Pictures nodeStates) {
         return Feature.LONG_HEARTBEAT_INTERVALS.existsIn(maxLogFormat) && publisher.hasNodeStates()
-                ? HeartbeatInterval.scaledToClusterSize(nodeStates, node)
+                ? HeartbeatInterval.scaledToClusterSize(nodeStates, leases)
                 : HeartbeatInterval.standard(nodeStates.state());
     }
 
@@ -314,7 +324,10 @@ public final class AgentSession {
             var round = awaitRound(assignments.hasChunks() ? Duration.ZERO : untilNextCheck());
             boolean newRevision = round.revision().compareTo(lastCheckedRevision) > 0;
             var heldBack = Duration.ZERO;
-            if (newRevision && !lastCheckedRevision.equals(Revision.ZERO) && publisher.shouldDelay(node)) {
+            if (newRevision
+                    && !lastCheckedRevision.equals(Revision.ZERO)
+                    && publisher.shouldDelay(node)
+                    && !mayDefer(round)) {
                 heldBack = PollIntervals.TASK_NODE_HEAD_START;
                 round = newest(round, publisher.rounds().awaitAfter(round.revision(), heldBack));
             }
@@ -323,7 +336,7 @@ public final class AgentSession {
             }
             // Send heartbeats even when the state changes constantly but nothing concerns this node.
             sendHeartbeatIfDue();
-            if (newRevision && !sendRevision(round, heldBack)) {
+            if ((newRevision || isDeferredUpdateDue(round)) && !sendRevision(round, heldBack)) {
                 return;
             }
         }
@@ -347,7 +360,8 @@ public final class AgentSession {
     }
 
     private Duration untilNextCheck() {
-        return Collections.min(List.of(untilHeartbeat(), checkInterval()));
+        var next = Collections.min(List.of(untilHeartbeat(), checkInterval()));
+        return deferredUntil.map(deadline -> deadline.atMost(next)).orElse(next);
     }
 
     /**
@@ -390,14 +404,24 @@ public final class AgentSession {
 
     /** Returns false if the session has ended. */
     private boolean sendRevision(UpdateRounds.Round observed, Duration heldBack) throws InterruptedException {
+        var deferred = deferredUntil;
+        deferredUntil = Optional.empty();
         if (!maySend(observed)) {
             lastCheckedRevision = observed.revision();
             return true;
         }
         if (lastSentState.isPresent()
-                && !observed.changes().concern(lastSentState.get().nodeState())) {
+                && deferred.isEmpty()
+                && !observed.concerns(
+                        lastSentState.get().nodeState(), lastSentState.get().validThrough())) {
             lastSentState = Optional.of(new SentState(lastSentState.get().nodeState(), observed.nodeStates()));
             skipRevision(observed.revision());
+            return true;
+        }
+        if (mayDefer(observed) && deferred.filter(Deadline::hasExpired).isEmpty()) {
+            // The revision does not count as applied, so whatever depends on it still waits for this node.
+            deferredUntil = deferred.or(() -> Optional.of(Deadline.after(observed.maxDeferral())));
+            lastCheckedRevision = observed.revision();
             return true;
         }
         Optional<Assignments> update;
@@ -430,6 +454,16 @@ public final class AgentSession {
         return send(ManagerMessage.newBuilder().setAssignments(update.get()).build());
     }
 
+    private boolean mayDefer(UpdateRounds.Round round) {
+        return lastSentState.filter(sent -> round.canWait(node, sent.source())).isPresent();
+    }
+
+    /** The rounds start again with an empty state when the term ends. */
+    private boolean isDeferredUpdateDue(UpdateRounds.Round round) {
+        return round.revision().equals(lastCheckedRevision)
+                && deferredUntil.filter(Deadline::hasExpired).isPresent();
+    }
+
     private boolean maySend(UpdateRounds.Round round) {
         return round.sendable()
                 && !leasedTasksMayBeReplaced(round.nodeStates())
@@ -447,7 +481,7 @@ public final class AgentSession {
                         .get(node)
                         .filter(self -> self.status().state() == Node.State.DOWN)
                         .isPresent()
-                && HeartbeatInterval.hasLeases(nodeStates, node);
+                && leases.anyIn(nodeStates);
     }
 
     /**
@@ -479,7 +513,8 @@ public final class AgentSession {
                 && acknowledgements.offer(lastCheckedRevision)) {
             postToLoop(new Message.RevisionApplied(node, acknowledgements::read));
         }
-        if (!assignments.hasChunks()) {
+        // The rounds of a large cluster are longer than this pause.
+        if (!assignments.hasChunks() && publisher.state().nodes().size() < NodeLimits.LARGE_CLUSTER) {
             TimeUnit.NANOSECONDS.sleep(PollIntervals.IDLE_SESSION_DELAY.toNanos());
         }
     }

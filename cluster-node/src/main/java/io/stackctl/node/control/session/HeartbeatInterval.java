@@ -1,8 +1,6 @@
 package io.stackctl.node.control.session;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Table;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.view.Pictures;
@@ -22,10 +20,13 @@ final class HeartbeatInterval {
         this.previous = heartbeat;
     }
 
-    /** Returns the interval for a node that supports the longer intervals of large clusters. */
-    static Duration scaledToClusterSize(Pictures nodeStates, NodeId node) {
+    /**
+     * Returns the interval for a node that supports the longer intervals of large clusters. A node with leases keeps the
+     * standard interval: heartbeats renew leases, whose duration does not grow with the cluster.
+     */
+    static Duration scaledToClusterSize(Pictures nodeStates, LeasedTasks leases) {
         var scaled = NodeLimits.heartbeatInterval(nodeStates.state().nodes().size());
-        return scaled.equals(Limits.HEARTBEAT_INTERVAL) || hasLeases(nodeStates, node)
+        return scaled.equals(Limits.HEARTBEAT_INTERVAL) || leases.anyIn(nodeStates)
                 ? standard(nodeStates.state())
                 : scaled;
     }
@@ -34,19 +35,6 @@ final class HeartbeatInterval {
     static Duration standard(ClusterState state) {
         var interval = state.settings().nodeDownAfter().dividedBy(Limits.HEARTBEATS_PER_DOWN_TIMEOUT);
         return interval.compareTo(Limits.HEARTBEAT_INTERVAL) < 0 ? interval : Limits.HEARTBEAT_INTERVAL;
-    }
-
-    /**
-     * Whether the node has a task with a lease ({@code x-lease}). Such a node keeps the standard interval: heartbeats
-     * renew leases, whose duration does not grow with the cluster.
-     */
-    static boolean hasLeases(Pictures nodeStates, NodeId node) {
-        return nodeStates
-                .byNode()
-                .get(node)
-                .orElse(Table.empty())
-                .values()
-                .anyMatch(task -> task.spec().pace().lease().isPresent());
     }
 
     synchronized void announce(Duration heartbeat) {

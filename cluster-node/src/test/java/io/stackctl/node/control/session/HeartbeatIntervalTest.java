@@ -26,7 +26,8 @@ class HeartbeatIntervalTest {
     @ParameterizedTest
     @CsvSource({"499, 1", "500, 2", "1499, 3", "2500, 4"})
     void theIntervalGrowsWithTheCluster(int nodes, int seconds) {
-        assertThat(HeartbeatInterval.scaledToClusterSize(cluster(nodes), NODE)).isEqualTo(Duration.ofSeconds(seconds));
+        assertThat(HeartbeatInterval.scaledToClusterSize(cluster(nodes), new LeasedTasks(NODE)))
+                .isEqualTo(Duration.ofSeconds(seconds));
     }
 
     @Test
@@ -37,8 +38,11 @@ class HeartbeatIntervalTest {
         var idle = cluster(2_000);
         var nodeStates = new Pictures(idle.state(), placed, idle.names(), idle.frontends(), idle.common());
 
-        assertThat(HeartbeatInterval.scaledToClusterSize(nodeStates, NODE)).isEqualTo(Limits.HEARTBEAT_INTERVAL);
-        assertThat(HeartbeatInterval.scaledToClusterSize(nodeStates, LargeCluster.nodeId(1)))
+        var leases = new LeasedTasks(NODE);
+        assertThat(HeartbeatInterval.scaledToClusterSize(idle, leases)).isEqualTo(Duration.ofSeconds(4));
+        assertThat(HeartbeatInterval.scaledToClusterSize(nodeStates, leases)).isEqualTo(Limits.HEARTBEAT_INTERVAL);
+        assertThat(HeartbeatInterval.scaledToClusterSize(idle, leases)).isEqualTo(Duration.ofSeconds(4));
+        assertThat(HeartbeatInterval.scaledToClusterSize(nodeStates, new LeasedTasks(LargeCluster.nodeId(1))))
                 .isEqualTo(Duration.ofSeconds(4));
     }
 
