@@ -154,6 +154,7 @@ final class NodeLiveness {
      */
     List<Change> changes(ClusterState state, Instant now) {
         var changes = new ArrayList<Change>();
+        boolean allConnected = haveAllConnected(state);
         boolean anyDue = wakeAt(state).filter(due -> !now.isBefore(due)).isPresent();
         for (var node : state.nodes()) {
             if (changes.size() == NodeLimits.MAX_CHANGED_PER_ITERATION) {
@@ -166,7 +167,7 @@ final class NodeLiveness {
             } else if (anyDue
                     && !connected
                     && node.status().state() != Node.State.DOWN
-                    && !now.isBefore(markDownAt(state, node, liveness))) {
+                    && !now.isBefore(markDownAt(state, node, allConnected))) {
                 changes.add(put(node, Node.State.DOWN, "no session with its daemon", now));
             }
         }
@@ -187,12 +188,22 @@ final class NodeLiveness {
         return deadlines.stream().filter(deadline -> !deadline.isAfter(limit)).max(Instant::compareTo);
     }
 
+    /** Whether every node that is not down has had a session in this term. */
+    private boolean haveAllConnected(ClusterState state) {
+        return state.nodes().values().allMatch(node -> node.status().state() == Node.State.DOWN || hadSession(node));
+    }
+
+    private boolean hadSession(Node node) {
+        return recordOf(node).filter(liveness -> liveness.session > 0).isPresent();
+    }
+
     private List<Instant> deadlines(ClusterState state) {
+        boolean allConnected = haveAllConnected(state);
         return state.nodes()
                 .values()
                 .filter(node -> node.status().state() != Node.State.DOWN)
                 .filter(node -> !recordOf(node).map(LivenessRecord::connected).orElse(false))
-                .map(node -> markDownAt(state, node, recordOf(node)))
+                .map(node -> markDownAt(state, node, allConnected))
                 .toList();
     }
 
@@ -206,8 +217,9 @@ final class NodeLiveness {
      * connections to the port, which shows that the host is up. The period continues when the port opens again, because
      * a starting daemon needs several more seconds to connect.
      */
-    private Instant markDownAt(ClusterState state, Node node, Optional<LivenessRecord> liveness) {
-        boolean hadSession = liveness.map(existing -> existing.session > 0).orElse(false);
+    private Instant markDownAt(ClusterState state, Node node, boolean allConnected) {
+        var liveness = recordOf(node);
+        boolean hadSession = hadSession(node);
         var lastContact = hadSession ? liveness.orElseThrow().lastContact : later(node.createdAt(), termStart);
         var expectedDowntime = liveness.flatMap(LivenessRecord::expectedDowntime);
         if (expectedDowntime.map(Duration::isZero).orElse(false)) {
@@ -217,7 +229,7 @@ final class NodeLiveness {
         var silenceDeadline = later(
                 later(lastContact, liveness.map(LivenessRecord::hostUpAt).orElse(lastContact))
                         .plus(timeout),
-                reconnectDeadline(state, node, timeout));
+                reconnectDeadline(state, node, timeout, allConnected));
         // A shutdown announced to the previous leader still applies.
         var returnDeadline = expectedDowntime.map(lastContact::plus).or(node.status()::backBy);
         var assumedProbe = returnDeadline.isPresent() ? ProbeResult.OPENED : ProbeResult.SILENCE;
@@ -246,8 +258,8 @@ final class NodeLiveness {
      * therefore does not mark a node down during that time unless its latest probe failed and no probe has succeeded
      * recently.
      */
-    private Instant reconnectDeadline(ClusterState state, Node node, Duration timeout) {
-        if (state.nodes().size() < NodeLimits.LARGE_CLUSTER || outlastedReconnections(state, node)) {
+    private Instant reconnectDeadline(ClusterState state, Node node, Duration timeout, boolean allConnected) {
+        if (state.nodes().size() < NodeLimits.LARGE_CLUSTER || (allConnected && outlastedReconnections(state, node))) {
             return termStart;
         }
         if (recordOf(node).flatMap(LivenessRecord::probe).orElse(ProbeResult.OPENED) == ProbeResult.OPENED) {

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.probe.ProbeResult;
 import io.stackctl.spec.Immutable;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeLivenessTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
@@ -340,5 +343,62 @@ class NodeLivenessTest {
         liveness.probed(NODE, ProbeResult.SILENCE, at(11));
         // Five of the 4 s heartbeats of a cluster of this size.
         assertDownAt(large, 30);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90, 9", "200, 1", "2000, 1"})
+    void onlyALargeClusterMarksNodesThatFailTogetherDownInOneTransaction(int nodes, int transactions) {
+        var cluster = clusterWithSessions(nodes, nodes);
+        int lost = nodes / 10;
+        var gap = NodeLimits.heartbeatInterval(nodes).dividedBy(lost);
+        IntStream.range(0, lost).forEach(i -> loseSession(i, at(600).plus(gap.multipliedBy(i))));
+
+        for (int i = 0; i < transactions; i++) {
+            var due = liveness.wakeAt(cluster).orElseThrow();
+            assertThat(liveness.changes(cluster, due.minusMillis(1))).isEmpty();
+            var changes = liveness.changes(cluster, due);
+            assertThat(changes).hasSize(lost / transactions);
+            cluster = cluster.with(changes);
+        }
+        assertThat(liveness.wakeAt(cluster)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 607, 3", "2000, 628, 9"})
+    void furtherFailuresPostponeANodeByAtMostTwoHeartbeats(int nodes, int downAt, int down) {
+        var cluster = clusterWithSessions(nodes, nodes);
+        IntStream.range(0, 100).forEach(i -> loseSession(i, at(600 + i)));
+
+        assertThat(liveness.wakeAt(cluster)).contains(at(downAt));
+        assertThat(liveness.changes(cluster, at(downAt))).hasSize(down);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 11", "2000, 26"})
+    void aNodeThatHangsAfterAllHaveReconnectedHasTheUsualTime(int nodes, int downAt) {
+        var cluster = clusterWithSessions(nodes, nodes);
+        loseSession(0, at(6));
+        liveness.probed(LargeCluster.nodeId(0), ProbeResult.OPENED, at(9));
+
+        assertDownAt(cluster, downAt);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 16", "2000, 120"})
+    void aLeaderThatIsTooBusyToAcceptTheOtherNodesWaitsForABrokenSession(int nodes, int windowEnd) {
+        var cluster = clusterWithSessions(nodes, nodes / 2);
+        loseSession(0, at(6));
+        liveness.probed(LargeCluster.nodeId(0), ProbeResult.OPENED, at(9));
+
+        assertThat(liveness.wakeAt(cluster)).contains(at(windowEnd));
+    }
+
+    private ClusterState clusterWithSessions(int nodes, int sessions) {
+        IntStream.range(0, sessions).forEach(i -> liveness.sessionStarted(LargeCluster.nodeId(i), 1, at(1)));
+        return new LargeCluster(nodes, 0, 0, 0, 0).state();
+    }
+
+    private void loseSession(int node, Instant lastContact) {
+        liveness.sessionEnded(LargeCluster.nodeId(node), 1, Optional.empty(), lastContact);
     }
 }
