@@ -134,6 +134,11 @@ public final class Publisher implements Store.Listener {
                 && !current.tasks().containsValue(node);
     }
 
+    /** Whether the node's changes since {@code sent} may wait. A task that is about to serve waits for its own node. */
+    public boolean mayDefer(UpdateRounds.Round round, NodeId node, Pictures sent) {
+        return round.canWait(node, sent) && !soonServing.tasks().containsValue(node);
+    }
+
     /**
      * Tasks that are about to receive traffic.
      *
@@ -173,7 +178,7 @@ public final class Publisher implements Store.Listener {
     @Override
     public void applied(ClusterState before, ClusterState after, Transaction transaction) {
         termStart.applied(after);
-        if (UrgentChanges.anyIn(before, transaction.changes())) {
+        if (UrgentChanges.anyIn(before, after, transaction.changes())) {
             lastUrgent = after.revision();
         }
         if (hasNodeStates) {

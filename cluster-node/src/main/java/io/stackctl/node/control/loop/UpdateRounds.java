@@ -64,7 +64,7 @@ public final class UpdateRounds {
         }
 
         /** Whether the node's changes since {@code sent} may wait for a later round. Those to its own tasks never do. */
-        public boolean canWait(NodeId node, Pictures sent) {
+        boolean canWait(NodeId node, Pictures sent) {
             return maxDeferral().isPositive()
                     && lastUrgent.compareTo(sent.state().revision()) <= 0
                     && sent.byNode().get(node).equals(nodeStates.byNode().get(node));

@@ -16,17 +16,17 @@ import java.util.List;
 final class UrgentChanges {
     private UrgentChanges() {}
 
-    static boolean anyIn(ClusterState before, List<Change> changes) {
-        return changes.stream().anyMatch(change -> !canWait(before, change));
+    static boolean anyIn(ClusterState before, ClusterState after, List<Change> changes) {
+        return changes.stream().anyMatch(change -> !canWait(before, after, change));
     }
 
-    private static boolean canWait(ClusterState before, Change change) {
+    private static boolean canWait(ClusterState before, ClusterState after, Change change) {
         return switch (change) {
             case Change.PutTask(var task) ->
                 isBeingPrepared(task)
                         || before.tasks()
                                 .get(task.key())
-                                .filter(old -> canWait(old, task))
+                                .filter(old -> canWait(old, task) || isAboutToServe(old, after))
                                 .isPresent();
             case Change.RemoveTask(var key) ->
                 before.tasks().get(key).filter(Task::alive).isEmpty();
@@ -44,6 +44,15 @@ final class UrgentChanges {
         boolean isDraining = before.isTerminating() && after.alive();
         boolean isToldToStart = before.phase() == Phase.READY && after.phase() == Phase.READY;
         return hasDrained || isDraining || isToldToStart;
+    }
+
+    /** Only its own node must learn this at once; see {@link Publisher#mayDefer}. The others follow when it serves. */
+    private static boolean isAboutToServe(Task before, ClusterState after) {
+        return before.serving() instanceof Serving.Pending
+                && after.tasks()
+                        .get(before.key())
+                        .filter(task -> task.serving() instanceof Serving.Pending pending && pending.entering())
+                        .isPresent();
     }
 
     /** Once it is prepared, it waits until the other nodes know where it is. */

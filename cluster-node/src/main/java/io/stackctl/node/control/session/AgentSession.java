@@ -322,6 +322,10 @@ public final class AgentSession {
     private void sendNodeStates() throws InterruptedException {
         while (isOpen()) {
             var round = awaitRound(assignments.hasChunks() ? Duration.ZERO : untilNextCheck());
+            if (deferredUntil.isPresent() && round.revision().compareTo(lastCheckedRevision) < 0) {
+                // The rounds start again with an empty state when the term ends, before the control loop notices.
+                return;
+            }
             boolean newRevision = round.revision().compareTo(lastCheckedRevision) > 0;
             var heldBack = Duration.ZERO;
             if (newRevision
@@ -336,7 +340,7 @@ public final class AgentSession {
             }
             // Send heartbeats even when the state changes constantly but nothing concerns this node.
             sendHeartbeatIfDue();
-            if ((newRevision || isDeferredUpdateDue(round)) && !sendRevision(round, heldBack)) {
+            if ((newRevision || isDeferredUpdateDue()) && !sendRevision(round, heldBack)) {
                 return;
             }
         }
@@ -455,13 +459,13 @@ public final class AgentSession {
     }
 
     private boolean mayDefer(UpdateRounds.Round round) {
-        return lastSentState.filter(sent -> round.canWait(node, sent.source())).isPresent();
+        return lastSentState
+                .filter(sent -> publisher.mayDefer(round, node, sent.source()))
+                .isPresent();
     }
 
-    /** The rounds start again with an empty state when the term ends. */
-    private boolean isDeferredUpdateDue(UpdateRounds.Round round) {
-        return round.revision().equals(lastCheckedRevision)
-                && deferredUntil.filter(Deadline::hasExpired).isPresent();
+    private boolean isDeferredUpdateDue() {
+        return deferredUntil.filter(Deadline::hasExpired).isPresent();
     }
 
     private boolean maySend(UpdateRounds.Round round) {

@@ -47,8 +47,8 @@ final class AgentSessionTest {
     }
 
     /** A stream whose receiver accepts only a fixed number of messages, like a host that lost power. */
-    private static final class Peer extends ServerCallStreamObserver<ManagerMessage> {
-        private final List<ManagerMessage> taken = new CopyOnWriteArrayList<>();
+    static final class Peer extends ServerCallStreamObserver<ManagerMessage> {
+        final List<ManagerMessage> taken = new CopyOnWriteArrayList<>();
         private final int most;
 
         Peer(int most) {
