@@ -5,7 +5,7 @@ package io.stackctl.cli.progress;
  *
  * @param done how many of the {@code desired} slots have converged
  * @param replicaCount the replica count as in {@code stackctl services}, or the completed tasks once all have completed
- * @param progress how far an update or a job has come, such as {@code 1 updated}; empty otherwise
+ * @param progress how far an update, a scale-down or a job has come, such as {@code 1 updated}; empty otherwise
  * @param state the state in one or two words
  * @param detail what is missing, or what changed
  */

@@ -164,12 +164,12 @@ final class ServiceViews {
                 done,
                 desired,
                 count,
-                completed ? "" : progressText(replicas),
+                completed ? "" : progressText(mark, replicas),
                 state,
                 detail);
     }
 
-    private String progressText(Replicas replicas) {
+    private String progressText(Mark mark, Replicas replicas) {
         if (service.service().removing()
                 || service.service().stopped()
                 || service.spec().schedule().isPresent()) {
@@ -177,6 +177,9 @@ final class ServiceViews {
         }
         if (service.spec().mode().job()) {
             return replicas.completedRatio() + " " + COMPLETED;
+        }
+        if (mark == Mark.DONE && replicas.running() > replicas.desired()) {
+            return (replicas.running() - replicas.desired()) + " stopping";
         }
         return replacesTasks() && replicas.outdated() > 0 ? replicas.updated() + " updated" : "";
     }

@@ -245,4 +245,19 @@ class ProgressTest {
         quiet.showFailure(events.getFirst(), List.of("  | panic"), START);
         assertThat(printed()).containsExactly("api: FAILED task 1 node-b: exit 1 after 2.3s", "  | panic");
     }
+
+    @Test
+    void onlyTheTerminalSaysThatASurplusTaskIsStopping() {
+        var web = service("web").task(serving(1)).task(serving(2)).task(serving(3).desired(Desired.REMOVE));
+        var view = StackView.of(status(101, StackPhase.SETTLED, web.build()), EXPECTED);
+
+        new JsonProgress(err, "demo").show(view, List.of(), START, Optional.empty());
+        assertThat(printed().getLast()).contains("3/2").doesNotContain("stopping");
+        assertThat(view.waitingFor()).isEmpty();
+
+        var live = new LiveProgress(err, "demo", false, () -> 200);
+        live.show(view, List.of(), START, Optional.empty());
+        live.end();
+        assertThat(printed().getLast()).startsWith(" ✔ web  3/2 running (1 stopping)");
+    }
 }
