@@ -271,6 +271,8 @@ public final class Samples {
         private Optional<String> waiting = Optional.empty();
         private List<String> warnings = List.of();
         private Instant at = START.plusSeconds(10);
+        private Instant notBefore = START;
+        private Attempts attempts = Attempts.NONE;
         private long born = 100;
         private long version = 1;
         private String id = "";
@@ -309,6 +311,12 @@ public final class Samples {
 
         public TaskBuilder waiting(String why) {
             waiting = Optional.of(why);
+            return this;
+        }
+
+        public TaskBuilder restart(int number, Instant due) {
+            attempts = new Attempts(number, number, 0, List.of());
+            notBefore = due;
             return this;
         }
 
@@ -351,8 +359,8 @@ public final class Samples {
                     new Birth(new Revision(born), 0),
                     START,
                     Optional.empty(),
-                    START,
-                    Attempts.NONE,
+                    notBefore,
+                    attempts,
                     List.of(),
                     waiting);
         }

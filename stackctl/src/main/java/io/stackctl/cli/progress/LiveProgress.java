@@ -73,7 +73,7 @@ final class LiveProgress implements ProgressPrinter {
 
     private void draw(Optional<Duration> timeLeft) {
         view.ifPresent(current -> area.draw(
-                render(current.lines(timeLeft), FRAMES[frame]), render(current.lines(Optional.empty()), UNFINISHED)));
+                render(current.lines(timeLeft), FRAMES[frame]), render(current.finalLines(), UNFINISHED)));
     }
 
     private List<String> render(List<String> all, String spinner) {

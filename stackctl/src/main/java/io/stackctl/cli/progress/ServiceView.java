@@ -8,6 +8,7 @@ package io.stackctl.cli.progress;
  * @param progress how far an update, a scale-down or a job has come, such as {@code 1 updated}; empty otherwise
  * @param state the state in one or two words
  * @param detail what is missing, or what changed
+ * @param finalDetail the detail without a restart countdown, for a frame that stays on the screen
  */
 public record ServiceView(
         String name,
@@ -17,7 +18,8 @@ public record ServiceView(
         String replicaCount,
         String progress,
         String state,
-        String detail) {
+        String detail,
+        String finalDetail) {
     /** The state of a paused rollout in JSON. People read "failed" if a failure paused it. */
     static final String PAUSED = "paused";
 

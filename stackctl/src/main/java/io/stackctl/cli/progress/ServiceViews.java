@@ -1,5 +1,6 @@
 package io.stackctl.cli.progress;
 
+import java.util.function.Function;
 import io.stackctl.cli.client.state.Replicas;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.client.state.StackStatus;
@@ -109,10 +110,9 @@ final class ServiceViews {
             case Progress.RolledBack rollback -> rolledBack(rollback);
             case Progress.Rolling rolling
             when rolling.direction() == Progress.Direction.BACK ->
-                line(
-                        Mark.MOVING,
-                        "rolling back",
-                        rolling.why().map(TaskDescriptions::oneLine).orElseGet(this::pendingSlotStatus));
+                rolling.why()
+                        .map(why -> line(Mark.MOVING, "rolling back", TaskDescriptions.oneLine(why)))
+                        .orElseGet(() -> pendingLine(Mark.MOVING, "rolling back"));
             case Progress.Rolling _, Progress.Settled _ -> done == desired ? convergedView() : unconvergedView();
         };
     }
@@ -154,7 +154,15 @@ final class ServiceViews {
                 : line(Mark.FAILED, "rolled back", TaskDescriptions.oneLine(rollback.why()));
     }
 
+    private ServiceView pendingLine(Mark mark, String state) {
+        return line(mark, state, pendingSlotStatus(this::waitReason), pendingSlotStatus(this::finalWaitReason));
+    }
+
     private ServiceView line(Mark mark, String state, String detail) {
+        return line(mark, state, detail, detail);
+    }
+
+    private ServiceView line(Mark mark, String state, String detail, String finalDetail) {
         var replicas = Replicas.of(service, status.nodes());
         boolean completed = state.equals(COMPLETED);
         var count = completed ? done + "/" + desired : replicas.ratio();
@@ -166,7 +174,8 @@ final class ServiceViews {
                 count,
                 completed ? "" : progressText(mark, replicas),
                 state,
-                detail);
+                detail,
+                finalDetail);
     }
 
     private String progressText(Mark mark, Replicas replicas) {
@@ -259,13 +268,13 @@ final class ServiceViews {
                 && slots.stream()
                         .anyMatch(slot -> slot.task().flatMap(Task::waiting).isPresent());
         if (blocked) {
-            return line(Mark.WAITING, "waiting", pendingSlotStatus());
+            return pendingLine(Mark.WAITING, "waiting");
         }
         boolean failed = slots.stream().anyMatch(slot -> slot.stage() == SlotView.Stage.FAILED);
         if (failed && !placed) {
-            return line(Mark.FAILED, "failed", pendingSlotStatus());
+            return pendingLine(Mark.FAILED, "failed");
         }
-        return line(Mark.MOVING, hasOutdatedTasks ? "updating" : "starting", pendingSlotStatus());
+        return pendingLine(Mark.MOVING, hasOutdatedTasks ? "updating" : "starting");
     }
 
     private String stopFailure() {
@@ -277,15 +286,25 @@ final class ServiceViews {
     }
 
     /** Describes the first slot that is not done. */
-    private String pendingSlotStatus() {
+    private String pendingSlotStatus(Function<Task, String> waitReason) {
         return slots.stream()
                 .filter(slot -> !isDone(slot))
                 .findFirst()
-                .map(this::slotStatus)
+                .map(slot -> slotStatus(slot, waitReason))
                 .orElse("");
     }
 
-    private String slotStatus(SlotView slot) {
+    private String waitReason(Task task) {
+        return TaskDescriptions.waitReason(task, service, status.nodes(), status.at());
+    }
+
+    private String finalWaitReason(Task task) {
+        return TaskDescriptions.awaitsRestart(task, status.at())
+                ? "waiting for restart " + task.attempts().total()
+                : waitReason(task);
+    }
+
+    private String slotStatus(SlotView slot, Function<Task, String> waitReason) {
         if (slot.task().isEmpty()) {
             return slot.label(status.nodes()) + ": not created yet";
         }
@@ -298,7 +317,7 @@ final class ServiceViews {
         }
         var reasons = new ArrayList<String>();
         slot.failedPredecessor().map(TaskDescriptions::failure).ifPresent(reasons::add);
-        Optional.of(TaskDescriptions.waitReason(task, service, status.nodes(), status.at()))
+        Optional.of(waitReason.apply(task))
                 .filter(reason -> !reason.isEmpty())
                 .ifPresent(reasons::add);
         return slot.label(status.nodes()) + ": " + TaskDescriptions.state(task, service)

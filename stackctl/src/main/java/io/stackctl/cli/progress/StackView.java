@@ -1,5 +1,6 @@
 package io.stackctl.cli.progress;
 
+import java.util.function.Function;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.output.Durations;
@@ -50,6 +51,15 @@ public record StackView(String name, String revisions, List<ServiceView> service
 
     /** Renders the view as a header followed by one line per service. */
     public List<String> lines(Optional<Duration> timeLeft) {
+        return render(timeLeft, ServiceView::detail);
+    }
+
+    /** Renders the frame that stays on the screen. */
+    List<String> finalLines() {
+        return render(Optional.empty(), ServiceView::finalDetail);
+    }
+
+    private List<String> render(Optional<Duration> timeLeft, Function<ServiceView, String> detailOf) {
         int nameWidth = services.stream()
                 .mapToInt(service -> service.name().length())
                 .max()
@@ -67,7 +77,7 @@ public record StackView(String name, String revisions, List<ServiceView> service
                         .orElse("")));
         for (ServiceView service : services) {
             // The cause of a failure is printed below the view, where it is not truncated.
-            var detail = service.mark() == Mark.FAILED ? "" : service.detail();
+            var detail = service.mark() == Mark.FAILED ? "" : detailOf.apply(service);
             String line = " " + service.mark().symbol() + " " + padded(service.name(), nameWidth) + "  "
                     + padded(service.summary(), stateWidth) + GAP + detail;
             lines.add(line.stripTrailing());

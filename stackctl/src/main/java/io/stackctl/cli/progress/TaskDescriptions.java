@@ -97,9 +97,13 @@ public final class TaskDescriptions {
         return waitReason(task, service, List.of(), now);
     }
 
+    static boolean awaitsRestart(Task task, Instant now) {
+        return task.notBefore().isAfter(now) && task.attempts().total() > 0;
+    }
+
     /** Refers to the given nodes by name. */
     static String waitReason(Task task, ServiceState service, List<Node> nodes, Instant now) {
-        if (task.notBefore().isAfter(now) && task.attempts().total() > 0) {
+        if (awaitsRestart(task, now)) {
             return "restart " + task.attempts().total() + " in "
                     + Durations.brief(Duration.between(now, task.notBefore()));
         }

@@ -260,4 +260,17 @@ class ProgressTest {
         live.end();
         assertThat(printed().getLast()).startsWith(" ✔ web  3/2 running (1 stopping)");
     }
+
+    @Test
+    void theLastFrameHasNoRestartCountdown() {
+        var web = service("web").task(task(1, Phase.READY).desired(Desired.READY).restart(2, START.plusSeconds(64)));
+        var view = StackView.of(status(101, StackPhase.ROLLING, web.build()), EXPECTED);
+        var live = new LiveProgress(err, "demo", false, () -> 200);
+
+        live.show(view, List.of(), START, Optional.empty());
+        assertThat(printed().getLast()).contains("(restart 2 in 4");
+
+        live.end();
+        assertThat(printed().getLast()).endsWith("(waiting for restart 2)");
+    }
 }
