@@ -310,8 +310,19 @@ final class BindClassifier {
         return git.ignores(source.path()) || git.ignores(realPath(source.path()));
     }
 
-    private WorkTree workTree(BindSource source) {
-        return source.path().startsWith(project.root()) ? project : WorkTree.containing(realPath(source.path()));
+    /**
+     * A directory needs the index. Without it, untracked data would be uploaded, and tracked files that match an ignore
+     * pattern would be left out, which deletes them from a synced volume.
+     */
+    private WorkTree workTree(BindSource source) throws BindProblem {
+        var git = source.path().startsWith(project.root()) ? project : WorkTree.containing(realPath(source.path()));
+        if (git.isIndexUnreadable() && Files.isDirectory(source.path()) && !isMissingOrEmpty(source.path())) {
+            throw BindProblem.invalid(
+                    "cannot tell which files of `" + source.name() + "` git tracks: the index of the repository at "
+                            + git.root() + " is unreadable or damaged",
+                    "run `git status` there to see the cause, or deploy from a new clone");
+        }
+        return git;
     }
 
     private static boolean isMissing(BindSource source) {

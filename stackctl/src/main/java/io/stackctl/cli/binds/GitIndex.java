@@ -1,5 +1,6 @@
 package io.stackctl.cli.binds;
 
+import java.util.Optional;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -26,23 +27,26 @@ final class GitIndex {
     private GitIndex() {}
 
     /**
-     * Returns the paths relative to the work tree, or none if the index is missing or unreadable.
+     * Returns the paths relative to the work tree, or empty if the index is unreadable. A missing index has no paths.
      *
      * @param hashBytes the length of the repository's object names
      */
-    static NavigableSet<String> read(Path index, int hashBytes) {
+    static Optional<NavigableSet<String>> read(Path index, int hashBytes) {
         var paths = new TreeSet<String>();
+        if (Files.notExists(index)) {
+            return Optional.of(paths);
+        }
         // Opening a named pipe would block.
         if (!Files.isRegularFile(index)) {
-            return paths;
+            return Optional.empty();
         }
         try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(index)))) {
             if (in.readInt() != SIGNATURE) {
-                return paths;
+                return Optional.empty();
             }
             int version = in.readInt();
             if (version < OLDEST_VERSION || version > PREFIX_COMPRESSED_VERSION) {
-                return paths;
+                return Optional.empty();
             }
             boolean compressed = version == PREFIX_COMPRESSED_VERSION;
             int count = Math.min(in.readInt(), MAX_ENTRIES);
@@ -64,9 +68,9 @@ final class GitIndex {
                 paths.add(new String(previous, StandardCharsets.UTF_8));
             }
         } catch (IOException _) {
-            paths.clear();
+            return Optional.empty();
         }
-        return paths;
+        return Optional.of(paths);
     }
 
     private static byte[] readName(DataInputStream in, byte[] previous, int sharedPrefixLength) throws IOException {

@@ -1,5 +1,6 @@
 package io.stackctl.cli.binds;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,13 +25,15 @@ final class WorkTree {
 
     private final Path root;
     private final NavigableSet<String> tracked;
+    private final boolean indexUnreadable;
     private final List<IgnorePattern> infoExcludePatterns;
     private final Map<Path, List<IgnorePattern>> patterns = new HashMap<>();
     private final Map<Path, Boolean> ignoredDirectories = new HashMap<>();
 
-    private WorkTree(Path root, NavigableSet<String> tracked, List<IgnorePattern> infoExcludePatterns) {
+    private WorkTree(Path root, Optional<NavigableSet<String>> index, List<IgnorePattern> infoExcludePatterns) {
         this.root = root;
-        this.tracked = tracked;
+        this.tracked = index.orElseGet(TreeSet::new);
+        this.indexUnreadable = index.isEmpty();
         this.infoExcludePatterns = infoExcludePatterns;
     }
 
@@ -54,11 +57,16 @@ final class WorkTree {
                         patterns(common.resolve("info/exclude")));
             }
         }
-        return new WorkTree(directory, new TreeSet<>(), List.of());
+        return new WorkTree(directory, Optional.of(new TreeSet<>()), List.of());
     }
 
     Path root() {
         return root;
+    }
+
+    /** If so, no file counts as tracked. */
+    boolean isIndexUnreadable() {
+        return indexUnreadable;
     }
 
     /** Whether the path is a tracked file or contains one. */

@@ -1,5 +1,6 @@
 package io.stackctl.cli.binds;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,7 +19,7 @@ public final class GitIndexFuzz {
         try {
             Files.write(index, input);
             for (int hashBytes : List.of(20, 32)) {
-                assertThat(GitIndex.read(index, hashBytes).size()).isLessThanOrEqualTo(input.length / MIN_ENTRY_BYTES);
+                assertThat(GitIndex.read(index, hashBytes).map(Set::size).orElse(0)).isLessThanOrEqualTo(input.length / MIN_ENTRY_BYTES);
             }
         } finally {
             Files.deleteIfExists(index);

@@ -1,5 +1,6 @@
 package io.stackctl.cli.binds;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -31,8 +32,8 @@ class GitIndexFuzzTest {
 
     @Test
     void sharedPrefixesCannotExpandWithoutLimit(@TempDir Path directory) throws IOException {
-        assertThat(GitIndex.read(repeatedName(directory, 4, 100), 20)).hasSize(1);
-        assertThat(GitIndex.read(repeatedName(directory, 4, 40_000), 20).size()).isZero();
+        assertThat(GitIndex.read(repeatedName(directory, 4, 100), 20).orElseThrow().size()).isEqualTo(1);
+        assertThat(GitIndex.read(repeatedName(directory, 4, 40_000), 20).map(Set::size)).isEmpty();
     }
 
     @Test

@@ -350,4 +350,16 @@ class ProjectBindsTest {
         assertThat(result.listing().getLast()).contains("./noise4", "`cluster backup` omits");
         assertThat(result.archives().values()).allMatch(archive -> archive.size() < 4 << 20);
     }
+
+    @Test
+    void aDamagedGitIndexRefusesDirectoriesThatHaveFiles() throws IOException {
+        project.write("conf/app.conf", "x");
+        project.write(".git/HEAD", "");
+        assertThat(project.resolve("./conf:/conf:ro").stack()).isPresent();
+
+        project.write(".git/index", "DIRC");
+
+        assertRefused(project.resolve("./conf:/conf:ro"), "is unreadable or damaged");
+        assertThat(project.resolve("./conf/app.conf:/app.conf:ro", "./data:/data").stack()).isPresent();
+    }
 }
