@@ -1,5 +1,7 @@
 package io.stackctl.wire.engine;
 
+import org.junit.jupiter.api.Timeout;
+import java.util.StringJoiner;
 import static io.stackctl.wire.engine.Submission.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -100,5 +102,21 @@ class SubmittedJsonTest {
         assertThat(Submission.create(request).warnings())
                 .hasSize(21)
                 .allSatisfy(warning -> assertThat(warning).hasSizeLessThan(200).doesNotContain("password"));
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void itemsWithCollidingHashesAreMatchedQuickly() throws SpecException {
+        var variables = new StringJoiner("=1','", "['", "=1']");
+        for (int i = 1 << 16; i < 1 << 17; i++) {
+            // "Aa" and "BB" have the same hash.
+            variables.add(Integer.toBinaryString(i).replace("0", "BB").replace("1", "Aa"));
+        }
+        var request = json("{'TaskTemplate':{'ContainerSpec':{'Image':'app:1','Env':" + variables + "}}}");
+
+        var returned = inspect(Submission.create(request).spec()).at(CONTAINER + "/Env");
+
+        assertThat(returned.size()).isEqualTo(1 << 16);
+        assertThat(returned.path(0)).isEqualTo(request.at(CONTAINER + "/Env/0"));
     }
 }

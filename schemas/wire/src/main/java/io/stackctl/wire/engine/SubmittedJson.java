@@ -167,19 +167,36 @@ public final class SubmittedJson {
      * stored twice, and a variable that is removed later leaves no copy behind.
      */
     private static Value replaceWithIndexes(List<Value> sent, List<Value> normalized) {
-        var indexes = new HashMap<Value, Value>();
+        var indexes = new HashMap<String, Value>();
         for (int i = 0; i < normalized.size(); i++) {
-            indexes.put(normalized.get(i), Value.of(i));
+            indexes.put(lookupKey(normalized.get(i)), Value.of(i));
             if (normalized.get(i) instanceof Value.Struct(var fields, var _) && fields.containsKey("HostIP")) {
                 // Docker's clients do not know HostIP, and a port that is sent without it keeps its stored HostIP, so
                 // also match the port without this field.
                 var port = new LinkedHashMap<>(fields);
                 port.remove("HostIP");
-                indexes.putIfAbsent(new Value.Struct(port), Value.of(i));
+                indexes.putIfAbsent(lookupKey(new Value.Struct(port)), Value.of(i));
             }
         }
         return new Value.Items(
-                sent.stream().map(item -> indexes.getOrDefault(item, item)).toList());
+                sent.stream().map(item -> indexes.getOrDefault(lookupKey(item), item)).toList());
+    }
+
+    /** A client can choose items whose hashes collide. A hash map then stays fast only if its keys are comparable. */
+    private static String lookupKey(Value item) {
+        return Json.compact(withSortedFields(item));
+    }
+
+    private static Value withSortedFields(Value value) {
+        return switch (value) {
+            case Value.Struct(var fields, var _) -> {
+                var sorted = new TreeMap<String, Value>();
+                fields.forEach((name, field) -> sorted.put(name, withSortedFields(field)));
+                yield new Value.Struct(sorted);
+            }
+            case Value.Dictionary(var entries) -> new Value.Dictionary(new TreeMap<>(entries));
+            default -> value;
+        };
     }
 
     private static Value.Struct applyDifferences(
