@@ -42,6 +42,13 @@ class SwarmRulesTest {
                 .containsExactly("bind", "volume", "tmpfs");
     }
 
+    @Test
+    void anImageIdNeedsNoPrefix() throws SpecException {
+        var id = "0f".repeat(32);
+        var created = Submission.create(container("'Image':'" + id + "'"));
+        assertThat(created.spec().container().image()).isEqualTo(id);
+    }
+
     private static JsonNode container(String fields) {
         return Submission.json("{'TaskTemplate':{'ContainerSpec':{" + fields + "}}}");
     }
