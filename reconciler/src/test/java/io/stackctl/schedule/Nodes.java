@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Builds nodes for tests. Defaults: ready, active, 4 CPUs and 8 GiB of memory. */
-final class Nodes {
+public final class Nodes {
     static final long MIB = 1024L * 1024;
 
     private Nodes() {}
@@ -27,7 +27,7 @@ final class Nodes {
     }
 
     /** Labels as {@code name=value}. */
-    static Node node(String id, String... labels) {
+    public static Node node(String id, String... labels) {
         var map = new TreeMap<String, String>();
         for (var label : labels) {
             map.put(label.substring(0, label.indexOf('=')), label.substring(label.indexOf('=') + 1));
@@ -72,7 +72,7 @@ final class Nodes {
                         old.hostname(), old.platform(), nanoCpus, memoryBytes, old.generic(), 1, old.engine()));
     }
 
-    static Node reading(Node node, int formats) {
+    public static Node reading(Node node, int formats) {
         var old = node.description();
         return describe(
                 node,
@@ -128,7 +128,7 @@ final class Nodes {
                         old.engine()));
     }
 
-    static Node in(Node node, Node.State state) {
+    public static Node in(Node node, Node.State state) {
         return node.with(new Node.NodeStatus(state, "", node.status().address()), Instant.EPOCH);
     }
 

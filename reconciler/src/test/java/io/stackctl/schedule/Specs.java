@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Builds specs for scheduling tests. Each adds one requirement to an unconstrained service. */
-final class Specs {
+public final class Specs {
     private static final Rollout ROLLOUT =
             new Rollout(1, Duration.ZERO, Duration.ofSeconds(5), 0, Rollout.OnFailure.PAUSE, Rollout.Order.STOP_FIRST);
 
@@ -91,6 +91,12 @@ final class Specs {
                 PortSpec.PublishMode.HOST,
                 address.isEmpty() ? Optional.empty() : Optional.of(address));
         return of(Placement.ANYWHERE, Resources.NONE, List.of(spec), List.of(), Optional.empty());
+    }
+
+    public static ServiceSpec localVolume(String name) {
+        var mount = new MountSpec.Volume(
+                Optional.of(name), "/data", false, false, Optional.empty(), Immutable.emptyMap(), Optional.empty());
+        return of(Placement.ANYWHERE, Resources.NONE, List.of(), List.of(mount), Optional.empty());
     }
 
     static ServiceSpec volumeDriver(String name) {
