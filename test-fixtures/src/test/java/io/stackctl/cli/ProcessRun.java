@@ -1,5 +1,7 @@
 package io.stackctl.cli;
 
+import java.util.function.Supplier;
+import io.grpc.ManagedChannel;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.GlobalOptions;
@@ -25,6 +27,16 @@ public record ProcessRun(int code, String out, String err) {
     /** {@code err} receives the error output as it is written. */
     static ProcessRun with(
             ProcessCluster cluster, Map<String, String> variables, ByteArrayOutputStream err, String... arguments) {
+        return run(cluster::channel, variables, err, arguments);
+    }
+
+    /** For a command that connects only once. It closes the channel. */
+    static ProcessRun over(ManagedChannel channel, String... arguments) {
+        return run(() -> channel, Map.of(), new ByteArrayOutputStream(), arguments);
+    }
+
+    private static ProcessRun run(
+            Supplier<ManagedChannel> channels, Map<String, String> variables, ByteArrayOutputStream err, String... arguments) {
         var out = new ByteArrayOutputStream();
         var terminal = new Terminal(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
@@ -36,7 +48,7 @@ public record ProcessRun(int code, String out, String err) {
                 terminal,
                 variables,
                 InstantSource.system(),
-                _ -> ClusterClient.over(cluster.channel()),
+                _ -> ClusterClient.over(channels.get()),
                 new GlobalOptions());
         int code = Stackctl.run(context, arguments);
         return new ProcessRun(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));

@@ -1,5 +1,15 @@
 package io.stackctl.cli;
 
+import io.grpc.Status;
+import io.grpc.MethodDescriptor;
+import io.grpc.Metadata;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientCall;
+import io.grpc.Channel;
+import io.grpc.CallOptions;
+import io.stackctl.wire.StaleRead;
+import io.stackctl.cluster.Grant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
@@ -216,5 +226,49 @@ class StatusCommandTest {
         assertThat(run(1, "status --wait").err()).contains("requires the name of a stack");
         assertThat(run(1, "status --wait --stale shop").err()).contains("needs a quorum");
         assertThat(run(1, "status --timeout 1m shop").err()).contains("requires --wait");
+    }
+
+    @Test
+    void aScopedDeployRoleSeesOnlyItsOwnStack() throws Exception {
+        deploy("app:1", "shop");
+        deploy("missing:1", "-d blog");
+        var grant = new Grant(Grant.Role.DEPLOY, List.of("shop"), List.of());
+
+        var all = ProcessRun.over(cluster.channelAs(grant), "status");
+        var own = ProcessRun.over(cluster.channelAs(grant), "status", "--wait", "--timeout", "30s", "shop");
+        var other = ProcessRun.over(cluster.channelAs(grant), "status", "blog");
+
+        assertThat(all.code()).as("%s", all).isZero();
+        assertThat(all.out()).containsPattern("shop +1 +converged").doesNotContain("blog");
+        assertThat(own.code()).as("%s", own).isZero();
+        assertThat(other.code()).as("%s", other).isEqualTo(1);
+        assertThat(other.out()).isEmpty();
+    }
+
+    @Test
+    void aStaleStatusNeedsNoQuorum() throws Exception {
+        deploy("app:1", "shop");
+
+        var status = ProcessRun.over(cluster.channel(new LostQuorum()), "status", "--stale", "shop");
+
+        assertThat(status.code()).as("%s", status).isZero();
+        assertThat(status.out()).startsWith("shop: converged");
+        assertThat(status.err()).contains("volumes and backups are not checked");
+    }
+
+    /** Fails every call that does not accept a stale response. */
+    private static final class LostQuorum implements ClientInterceptor {
+        @Override
+        public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+            return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                @Override
+                public void start(Listener<R> listener, Metadata headers) {
+                    if (!headers.containsKey(StaleRead.REQUESTED)) {
+                        throw Status.UNAVAILABLE.withDescription("no leader").asRuntimeException();
+                    }
+                    super.start(listener, headers);
+                }
+            };
+        }
     }
 }

@@ -1,5 +1,14 @@
 package io.stackctl.node.agent;
 
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerCall;
+import io.grpc.Metadata;
+import io.grpc.Contexts;
+import io.grpc.Context;
+import io.stackctl.cluster.ClientId;
+import io.stackctl.cluster.Grant;
+import java.util.ArrayList;
 import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -51,6 +60,7 @@ public final class ProcessCluster implements AutoCloseable {
     private final WorkerFixture bench;
     private final ManagedChannel link = channel();
     private final Server server;
+    private final List<Server> clientServers = new ArrayList<>();
     private final Path directory;
     private Agent agent;
     private boolean expectsBugs;
@@ -185,6 +195,22 @@ public final class ProcessCluster implements AutoCloseable {
         return InProcessChannelBuilder.forName(name).intercept(interceptors).build();
     }
 
+    /** A new channel whose calls come from a client certificate with the grant; the caller closes it. */
+    public ManagedChannel channelAs(Grant grant) throws IOException {
+        var caller = new Caller.Client(new ClientId("c1"), "ci", "", grant);
+        var serverName = UUID.randomUUID().toString();
+        var builder = InProcessServerBuilder.forName(serverName).intercept(new ServerInterceptor() {
+            @Override
+            public <Q, R> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+                return Contexts.interceptCall(Context.current().withValue(Caller.KEY, caller), call, headers, next);
+            }
+        });
+        manager.services().forEach(builder::addService);
+        clientServers.add(builder.build().start());
+        return InProcessChannelBuilder.forName(serverName).build();
+    }
+
     public ClusterState state() {
         return store.state();
     }
@@ -195,6 +221,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     @Override
     public void close() {
+        clientServers.forEach(Server::shutdownNow);
         agent.close();
         bench.close();
         link.shutdownNow();
