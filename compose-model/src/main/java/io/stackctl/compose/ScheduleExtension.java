@@ -116,7 +116,7 @@ final class ScheduleExtension {
     /** Returns why the cron expression is invalid, or empty if it is valid. */
     private static Optional<String> problem(String cron) {
         try {
-            var _ = CronExpression.parse(cron);
+            var _ = CronExpression.parseSubmitted(cron);
             return Optional.empty();
         } catch (IllegalArgumentException invalid) {
             return Optional.of(String.valueOf(invalid.getMessage()));

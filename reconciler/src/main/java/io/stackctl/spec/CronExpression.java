@@ -58,9 +58,6 @@ public final class CronExpression {
      * @throws IllegalArgumentException if the text is invalid or no date ever matches; the message names the field
      */
     public static CronExpression parse(String text) {
-        if (text.length() > MAX_LENGTH) {
-            throw new IllegalArgumentException("it is longer than " + MAX_LENGTH + " characters: use ranges and steps");
-        }
         var fields = List.of(expandMacro(text.strip()).split("\\s+", -1));
         if (fields.size() != FIELDS) {
             throw new IllegalArgumentException(
@@ -73,6 +70,14 @@ public final class CronExpression {
                     + "`, and month `" + fields.get(3) + "` has no such day");
         }
         return expression;
+    }
+
+    /** Like {@link #parse}, but also limits the length. A schedule that an earlier version stored may be longer. */
+    public static CronExpression parseSubmitted(String text) {
+        if (text.length() > MAX_LENGTH) {
+            throw new IllegalArgumentException("it is longer than " + MAX_LENGTH + " characters: use ranges and steps");
+        }
+        return parse(text);
     }
 
     private static String expandMacro(String text) {

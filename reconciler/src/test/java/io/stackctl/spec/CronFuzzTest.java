@@ -1,5 +1,8 @@
 package io.stackctl.spec;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import java.time.ZoneOffset;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -28,7 +31,13 @@ class CronFuzzTest {
 
     @Test
     void theLengthIsLimited() {
-        assertThatThrownBy(() -> CronExpression.parse("*,".repeat(100_000) + "* * * * *"))
+        assertThatThrownBy(() -> CronExpression.parseSubmitted("*,".repeat(100_000) + "* * * * *"))
                 .hasMessageContaining("longer than 4096 characters");
+    }
+
+    @Test
+    void aLongerStoredScheduleStillRuns() {
+        assertThat(CronExpression.parse("5,".repeat(3_000) + "5 * * * *").next(Instant.EPOCH, ZoneOffset.UTC))
+                .contains(Instant.ofEpochSecond(300));
     }
 }

@@ -24,7 +24,7 @@ public final class CronEvaluator implements Timetable {
     /** Returns why the schedule is invalid, or empty if it is valid. */
     public static Optional<String> problem(Schedule schedule) {
         try {
-            var _ = CronExpression.parse(schedule.cron());
+            var _ = CronExpression.parseSubmitted(schedule.cron());
             var _ = ZoneId.of(schedule.zone());
             return Optional.empty();
         } catch (IllegalArgumentException | DateTimeException invalid) {
