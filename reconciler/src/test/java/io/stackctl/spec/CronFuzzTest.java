@@ -1,13 +1,13 @@
 package io.stackctl.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.time.ZoneOffset;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -59,7 +59,16 @@ class StandbyDecisionsTest {
         apply(new Change.PutSpec(
                 new SpecKey(SERVICE, VERSION), Specs.localVolume("data").withLabels(Immutable.sorted(labels))));
         apply(new Change.PutService(new Service(
-                SERVICE, Optional.empty(), "service", VERSION, Optional.empty(), Progress.SETTLED, List.of(), START, START, false)));
+                SERVICE,
+                Optional.empty(),
+                "service",
+                VERSION,
+                Optional.empty(),
+                Progress.SETTLED,
+                List.of(),
+                START,
+                START,
+                false)));
         store(COPIED);
     }
 
@@ -119,9 +128,20 @@ class StandbyDecisionsTest {
     @Test
     void aWriterThatMayStillRunIsOverriddenOnlyByForce() {
         apply(new Change.PutTask(new Task(
-                new TaskKey(SERVICE, new TaskId("writer")), VERSION, new Slot.Replica(1), Optional.of(A), Desired.RUNNING,
-                Status.of(Phase.RUNNING, START, "started"), Serving.PENDING, new Birth(new Revision(1), 0), START,
-                Optional.empty(), START, Attempts.NONE, List.of(), Optional.empty())));
+                new TaskKey(SERVICE, new TaskId("writer")),
+                VERSION,
+                new Slot.Replica(1),
+                Optional.of(A),
+                Desired.RUNNING,
+                Status.of(Phase.RUNNING, START, "started"),
+                Serving.PENDING,
+                new Birth(new Revision(1), 0),
+                START,
+                Optional.empty(),
+                START,
+                Attempts.NONE,
+                List.of(),
+                Optional.empty())));
         assertThat(againstAutomatic(START)).contains("may still be running");
         assertNeedsForce("loses no writes");
         lose(A);
@@ -144,12 +164,14 @@ class StandbyDecisionsTest {
         assertRefused(promote(true), "is being moved, restored or promoted");
         assertThat(StandbyWork.dueInstalls(state)).isEmpty();
         Promotion.all(state).getFirst().markFenced().forEach(this::apply);
-        assertThat(StandbyWork.dueInstalls(state)).containsExactly(new StandbyWork.Install(VOLUMES, B, "copy", "transfer"));
+        assertThat(StandbyWork.dueInstalls(state))
+                .containsExactly(new StandbyWork.Install(VOLUMES, B, "copy", "transfer"));
     }
 
     private String againstAutomatic(Instant now) {
         var group = StandbyGroups.located(state).getFirst();
-        return PromotionRules.againstAutomatic(state, new StandbyTargets(state), group, now).orElse("");
+        return PromotionRules.againstAutomatic(state, new StandbyTargets(state), group, now)
+                .orElse("");
     }
 
     private Outcome promote(boolean force) {
@@ -162,7 +184,10 @@ class StandbyDecisionsTest {
     }
 
     private static void assertRefused(Outcome outcome, String reason) {
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason()).contains(reason));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).contains(reason));
     }
 
     private static Node node(NodeId id) {
@@ -174,7 +199,8 @@ class StandbyDecisionsTest {
     }
 
     private void store(StandbyState standby) {
-        apply(new Change.PutVolume(LocalVolume.named("data").with(A, LocalVolume.Copy.CURRENT).withStandby(Optional.of(standby))));
+        apply(new Change.PutVolume(
+                LocalVolume.named("data").with(A, LocalVolume.Copy.CURRENT).withStandby(Optional.of(standby))));
     }
 
     private void apply(Change change) {

@@ -1,6 +1,5 @@
 package io.stackctl.cli;
 
-import java.util.function.Supplier;
 import io.grpc.ManagedChannel;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.framework.CommandContext;
@@ -13,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The result of one command run against an in-process cluster. */
 public record ProcessRun(int code, String out, String err) {
@@ -36,7 +36,10 @@ public record ProcessRun(int code, String out, String err) {
     }
 
     private static ProcessRun run(
-            Supplier<ManagedChannel> channels, Map<String, String> variables, ByteArrayOutputStream err, String... arguments) {
+            Supplier<ManagedChannel> channels,
+            Map<String, String> variables,
+            ByteArrayOutputStream err,
+            String... arguments) {
         var out = new ByteArrayOutputStream();
         var terminal = new Terminal(
                 new PrintStream(out, true, StandardCharsets.UTF_8),

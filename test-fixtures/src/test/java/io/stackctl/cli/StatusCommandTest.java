@@ -1,20 +1,20 @@
 package io.stackctl.cli;
 
-import io.grpc.Status;
-import io.grpc.MethodDescriptor;
-import io.grpc.Metadata;
-import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
-import io.grpc.ClientInterceptor;
-import io.grpc.ClientCall;
-import io.grpc.Channel;
-import io.grpc.CallOptions;
-import io.stackctl.wire.StaleRead;
-import io.stackctl.cluster.Grant;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Phase;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.ProcessCluster;
+import io.stackctl.wire.StaleRead;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

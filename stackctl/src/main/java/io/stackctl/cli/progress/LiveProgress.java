@@ -72,8 +72,8 @@ final class LiveProgress implements ProgressPrinter {
     }
 
     private void draw(Optional<Duration> timeLeft) {
-        view.ifPresent(current -> area.draw(
-                render(current.lines(timeLeft), FRAMES[frame]), render(current.finalLines(), UNFINISHED)));
+        view.ifPresent(current ->
+                area.draw(render(current.lines(timeLeft), FRAMES[frame]), render(current.finalLines(), UNFINISHED)));
     }
 
     private List<String> render(List<String> all, String spinner) {

@@ -1,6 +1,5 @@
 package io.stackctl.cli.progress;
 
-import java.util.function.Function;
 import io.stackctl.cli.client.state.Replicas;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.client.state.StackStatus;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Builds the {@link ServiceView} of a service. */
 final class ServiceViews {
@@ -317,9 +317,7 @@ final class ServiceViews {
         }
         var reasons = new ArrayList<String>();
         slot.failedPredecessor().map(TaskDescriptions::failure).ifPresent(reasons::add);
-        Optional.of(waitReason.apply(task))
-                .filter(reason -> !reason.isEmpty())
-                .ifPresent(reasons::add);
+        Optional.of(waitReason.apply(task)).filter(reason -> !reason.isEmpty()).ifPresent(reasons::add);
         return slot.label(status.nodes()) + ": " + TaskDescriptions.state(task, service)
                 + (reasons.isEmpty() ? "" : " (" + String.join("; ", reasons) + ")");
     }

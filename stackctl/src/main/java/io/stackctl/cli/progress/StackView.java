@@ -1,6 +1,5 @@
 package io.stackctl.cli.progress;
 
-import java.util.function.Function;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.output.Durations;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A snapshot of all services of a stack, as plain values that printers render. */
 public record StackView(String name, String revisions, List<ServiceView> services) {

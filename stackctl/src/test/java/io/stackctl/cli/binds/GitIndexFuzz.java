@@ -1,11 +1,11 @@
 package io.stackctl.cli.binds;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Set;
 
 /** A target of {@code packaging/fuzz}. Reading an index never fails, and invents no entries. */
 public final class GitIndexFuzz {
@@ -19,7 +19,8 @@ public final class GitIndexFuzz {
         try {
             Files.write(index, input);
             for (int hashBytes : List.of(20, 32)) {
-                assertThat(GitIndex.read(index, hashBytes).map(Set::size).orElse(0)).isLessThanOrEqualTo(input.length / MIN_ENTRY_BYTES);
+                assertThat(GitIndex.read(index, hashBytes).map(Set::size).orElse(0))
+                        .isLessThanOrEqualTo(input.length / MIN_ENTRY_BYTES);
             }
         } finally {
             Files.deleteIfExists(index);

@@ -1,6 +1,5 @@
 package io.stackctl.cli.binds;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +32,12 @@ class GitIndexFuzzTest {
 
     @Test
     void sharedPrefixesCannotExpandWithoutLimit(@TempDir Path directory) throws IOException {
-        assertThat(GitIndex.read(repeatedName(directory, 4, 100), 20).orElseThrow().size()).isEqualTo(1);
-        assertThat(GitIndex.read(repeatedName(directory, 4, 40_000), 20).map(Set::size)).isEmpty();
+        assertThat(GitIndex.read(repeatedName(directory, 4, 100), 20)
+                        .orElseThrow()
+                        .size())
+                .isEqualTo(1);
+        assertThat(GitIndex.read(repeatedName(directory, 4, 40_000), 20).map(Set::size))
+                .isEmpty();
     }
 
     @Test

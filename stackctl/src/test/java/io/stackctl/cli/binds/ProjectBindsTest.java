@@ -360,6 +360,8 @@ class ProjectBindsTest {
         project.write(".git/index", "DIRC");
 
         assertRefused(project.resolve("./conf:/conf:ro"), "is unreadable or damaged");
-        assertThat(project.resolve("./conf/app.conf:/app.conf:ro", "./data:/data").stack()).isPresent();
+        assertThat(project.resolve("./conf/app.conf:/app.conf:ro", "./data:/data")
+                        .stack())
+                .isPresent();
     }
 }

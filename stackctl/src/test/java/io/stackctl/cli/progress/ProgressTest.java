@@ -248,7 +248,8 @@ class ProgressTest {
 
     @Test
     void onlyTheTerminalSaysThatASurplusTaskIsStopping() {
-        var web = service("web").task(serving(1)).task(serving(2)).task(serving(3).desired(Desired.REMOVE));
+        var web =
+                service("web").task(serving(1)).task(serving(2)).task(serving(3).desired(Desired.REMOVE));
         var view = StackView.of(status(101, StackPhase.SETTLED, web.build()), EXPECTED);
 
         new JsonProgress(err, "demo").show(view, List.of(), START, Optional.empty());
@@ -263,7 +264,8 @@ class ProgressTest {
 
     @Test
     void theLastFrameHasNoRestartCountdown() {
-        var web = service("web").task(task(1, Phase.READY).desired(Desired.READY).restart(2, START.plusSeconds(64)));
+        var web =
+                service("web").task(task(1, Phase.READY).desired(Desired.READY).restart(2, START.plusSeconds(64)));
         var view = StackView.of(status(101, StackPhase.ROLLING, web.build()), EXPECTED);
         var live = new LiveProgress(err, "demo", false, () -> 200);
 

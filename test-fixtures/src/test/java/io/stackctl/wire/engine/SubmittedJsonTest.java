@@ -1,7 +1,5 @@
 package io.stackctl.wire.engine;
 
-import org.junit.jupiter.api.Timeout;
-import java.util.StringJoiner;
 import static io.stackctl.wire.engine.Submission.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +8,9 @@ import io.stackctl.spec.Command;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.SpecCodec;
+import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -178,8 +178,9 @@ public final class SubmittedJson {
                 indexes.putIfAbsent(lookupKey(new Value.Struct(port)), Value.of(i));
             }
         }
-        return new Value.Items(
-                sent.stream().map(item -> indexes.getOrDefault(lookupKey(item), item)).toList());
+        return new Value.Items(sent.stream()
+                .map(item -> indexes.getOrDefault(lookupKey(item), item))
+                .toList());
     }
 
     /** A client can choose items whose hashes collide. A hash map then stays fast only if its keys are comparable. */

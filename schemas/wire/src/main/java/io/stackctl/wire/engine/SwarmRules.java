@@ -33,7 +33,8 @@ final class SwarmRules {
     private static List<String> problems(ServiceSpec spec) {
         var problems = new ArrayList<String>();
         var container = spec.container();
-        if (!ImageName.isId(container.image()) && !ImageName.parse(container.image()).isValid()) {
+        if (!ImageName.isId(container.image())
+                && !ImageName.parse(container.image()).isValid()) {
             problems.add("ContainerSpec: \"" + container.image() + "\" is not a valid repository/tag");
         }
         for (long cpus : List.of(
