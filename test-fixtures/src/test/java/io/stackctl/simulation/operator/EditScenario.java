@@ -1,5 +1,7 @@
 package io.stackctl.simulation.operator;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -32,6 +34,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.Subnet;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.ResolveImageMessage;
@@ -42,6 +45,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** Runs an {@link EditScript} through the real request handlers. No node is lost, so the rollout guarantees always apply. */
 public final class EditScenario {
@@ -130,9 +134,10 @@ public final class EditScenario {
             case PROJECT -> project = true;
             case DEPLOY -> deploy();
             case UPDATE ->
-                world.service(SERVICE)
-                        .ifPresent(live -> handlers.query(
-                                handlers.update(live, labeled(command.applyTo(world.state.spec(live))), false)));
+                world.service(SERVICE).ifPresent(live -> {
+                    ServiceSpec edited = labeled(command.applyTo(world.state.spec(live)));
+                    read(edited, () -> handlers.update(live, edited, false)).ifPresent(handlers::query);
+                });
             case ROLLBACK -> handlers.query(new StackRequests.Rollback(handlers.id(), STACK, Optional.empty(), "", ""));
             case DRAIN -> updateNode(target, Optional.of(Node.Availability.DRAIN), Map.of());
             case ACTIVATE -> updateNode(target, Optional.of(Node.Availability.ACTIVE), Map.of());
@@ -159,7 +164,8 @@ public final class EditScenario {
                 .setResolveImage(ResolveImageMessage.RESOLVE_IMAGE_ALWAYS)
                 .setPrune(true)
                 .setAllowPending(true);
-        var reply = handlers.query(RequestReader.read(request.build(), world.state));
+        var reply = read(file, () -> RequestReader.read(request.build(), world.state))
+                .flatMap(handlers::query);
         world.coverage.count(reply.isPresent() ? "deploy" : "deploy refused");
         if (reply.isEmpty()) {
             file = accepted;
@@ -167,6 +173,17 @@ public final class EditScenario {
         }
         accepted = file;
         deploys.expect(world, reply.get().plan().orElseThrow());
+    }
+
+    /** Empty for a lease with start-first, which the manager must refuse as it reads the message. */
+    private static <T> Optional<T> read(ServiceSpec spec, Supplier<T> request) {
+        boolean startsFirst = spec.update().order() == Rollout.Order.START_FIRST
+                || spec.rollback().order() == Rollout.Order.START_FIRST;
+        if (!startsFirst || spec.pace().lease().isEmpty()) {
+            return Optional.of(request.get());
+        }
+        assertThatThrownBy(request::get).hasCauseInstanceOf(DecodeException.class);
+        return Optional.empty();
     }
 
     private static ServiceSpec labeled(ServiceSpec spec) {
