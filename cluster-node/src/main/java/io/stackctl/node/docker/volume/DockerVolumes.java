@@ -6,6 +6,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.container.ContainerRequest;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +25,19 @@ public final class DockerVolumes implements EngineVolumes {
     /** This timeout is long, because the engine responds only after it has deleted every file. */
     private static final Duration REMOVE_TIMEOUT = Duration.ofMinutes(10);
 
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration RELEASE_POLL_INTERVAL = Duration.ofMillis(100);
+
     private final EngineHttp http;
+    private final Duration releaseTimeout;
 
     public DockerVolumes(EngineHttp http) {
+        this(http, RELEASE_TIMEOUT);
+    }
+
+    DockerVolumes(EngineHttp http, Duration releaseTimeout) {
         this.http = http;
+        this.releaseTimeout = releaseTimeout;
     }
 
     @Override
@@ -100,8 +110,34 @@ public final class DockerVolumes implements EngineVolumes {
                         .anyMatch(mounts.and(mount -> mount.path("RW").asBoolean(true))));
     }
 
+    /**
+     * The agent removes a task's container only after it has reported the task as stopped, and the engine releases the
+     * container's volumes only after it has stopped listing the container. So a conflict is retried.
+     */
     @Override
     public void remove(String name) throws RuntimeFailure {
+        for (var mounting : requireOnlyStoppedTasks(name)) {
+            if (mounting.ended()) {
+                removeContainer(mounting.id());
+            }
+        }
+        var deadline = Deadline.after(releaseTimeout);
+        while (true) {
+            try {
+                var _ = http.find(EngineCall.delete("volumes", name).withTimeout(REMOVE_TIMEOUT));
+                return;
+            } catch (RuntimeFailure failure) {
+                if (failure.kind() != RuntimeFailure.Kind.CONFLICT || deadline.hasExpired()) {
+                    throw failure;
+                }
+            }
+            sleepBeforeRetry(name);
+            var _ = requireOnlyStoppedTasks(name);
+        }
+    }
+
+    /** Returns the containers that mount the volume. */
+    private List<MountingContainer> requireOnlyStoppedTasks(String name) throws RuntimeFailure {
         var containers = mountingContainers(name);
         for (var mounting : containers) {
             if (!mounting.isTask() || mounting.running()) {
@@ -111,12 +147,16 @@ public final class DockerVolumes implements EngineVolumes {
                                 + "; remove the container first");
             }
         }
-        for (var mounting : containers) {
-            if (mounting.ended()) {
-                removeContainer(mounting.id());
-            }
+        return containers;
+    }
+
+    private static void sleepBeforeRetry(String name) throws RuntimeFailure {
+        try {
+            Thread.sleep(RELEASE_POLL_INTERVAL);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "interrupted while removing volume " + name);
         }
-        var _ = http.find(EngineCall.delete("volumes", name).withTimeout(REMOVE_TIMEOUT));
     }
 
     @Override
