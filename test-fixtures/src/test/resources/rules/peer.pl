@@ -1,7 +1,7 @@
 use strict; use warnings; use IO::Socket::INET; use IO::Socket::IP; use IO::Select;
 # serve NAME PORT [ADDRESS]: tells its name and the client's address for each line and datagram. After the line "stay" it never closes its side;
 #   the line "release" has it say "late" on all such connections.
-# ask tcp|udp HOST PORT [COUNT]: what each new connection hears.
+# ask tcp|udp HOST PORT [COUNT [FROM]]: what each new connection hears. With FROM, they use consecutive source ports.
 # talk tcp|udp HOST PORT [FROM]: one connection, from that port; passes on what it reads, and tells the answers. "shut" closes its side, "hear" only listens.
 # A HOST or ADDRESS with colons is of IPv6. Without an ADDRESS both kinds are served.
 my ($verb, @a) = @ARGV; $| = 1; $SIG{PIPE} = 'IGNORE';
@@ -44,7 +44,7 @@ if ($verb eq 'talk') {
     exit;
 }
 for (1 .. $count // 1) {
-    my $s = kind($host)->new(PeerAddr => $host, PeerPort => $port, Proto => $proto, Timeout => 1.5);
+    my $s = kind($host)->new(PeerAddr => $host, PeerPort => $port, Proto => $proto, Timeout => 1.5, $a[4] ? (LocalPort => $a[4]++) : ());
     if (!$s) { print $!{ECONNREFUSED} ? "refused\n" : $!{ETIMEDOUT} ? "timeout\n" : "$!\n"; next; }
     syswrite($s, "x\n");
     if (!IO::Select->new($s)->can_read(1.5)) { print "silence\n"; next; }

@@ -112,6 +112,15 @@ class PublishedPortsTest {
         assertThatAllServeAndSeeTheClient();
     }
 
+    /** A datagram from the port of an earlier request would belong to that flow, and would not be balanced again. */
+    @Test
+    void everyNewUdpFlowGoesToTheNextTask() {
+        var responses = hosts.query("h9", "udp", "192.0.2.1", 8080, 900);
+
+        assertThat(responses.subList(0, 3)).doesNotHaveDuplicates();
+        assertThat(responses.subList(3, 900)).isEqualTo(responses.subList(0, 897));
+    }
+
     /** Otherwise the datagrams would be refused as soon as the daemon, which owns the socket, is down. */
     @Test
     void datagramsThatWentToTheProxyGoToATaskOnceTheTableRoutesThere() throws IOException {

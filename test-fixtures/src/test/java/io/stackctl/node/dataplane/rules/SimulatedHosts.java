@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Simulates hosts and containers with network namespaces and no engine, so the effect of a table on traffic can be
@@ -23,6 +24,9 @@ final class SimulatedHosts implements AutoCloseable {
 
     private final Namespaces namespaces;
     private final Path log;
+
+    /** The kernel may choose a source port again, and a datagram from it would follow the earlier flow. */
+    private final AtomicInteger nextUdpSourcePort = new AtomicInteger(21_000);
 
     private SimulatedHosts(Namespaces namespaces, Path log) {
         this.namespaces = namespaces;
@@ -98,7 +102,8 @@ final class SimulatedHosts implements AutoCloseable {
                         protocol,
                         host,
                         Integer.toString(port),
-                        Integer.toString(count))
+                        Integer.toString(count),
+                        Integer.toString(protocol.equals("udp") ? nextUdpSourcePort.getAndAdd(count) : 0))
                 .toArray(String[]::new));
     }
 
