@@ -319,7 +319,7 @@ final class BindClassifier {
         if (git.isIndexUnreadable() && Files.isDirectory(source.path()) && !isMissingOrEmpty(source.path())) {
             throw BindProblem.invalid(
                     "cannot tell which files of `" + source.name() + "` git tracks: the index of the repository at "
-                            + git.root() + " is unreadable or damaged",
+                            + git.root() + " is unreadable or damaged, or lists over a million files",
                     "run `git status` there to see the cause, or deploy from a new clone");
         }
         return git;

@@ -3,6 +3,7 @@ package io.stackctl.cli.binds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,6 +44,19 @@ class GitIndexFuzzTest {
     @Test
     void anUnknownVersionIsUnreadable(@TempDir Path directory) throws IOException {
         assertThat(GitIndex.read(repeatedName(directory, 5, 1), 20)).isEmpty();
+    }
+
+    @Test
+    void anIndexWithTooManyEntriesIsNotReadInPart(@TempDir Path directory) throws IOException {
+        var index = directory.resolve("index");
+        try (var file = new RandomAccessFile(index.toFile(), "rw")) {
+            file.writeBytes("DIRC");
+            file.writeInt(2);
+            file.writeInt(1_000_001);
+            file.setLength(12 + 64 * 1_000_001);
+        }
+
+        assertThat(GitIndex.read(index, 20)).isEmpty();
     }
 
     /** After the first entry, 64 zero bytes repeat the previous name. */

@@ -2,6 +2,7 @@ package io.stackctl.cli.binds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,5 +47,34 @@ class WorkTreeTest {
                 .containsExactlyInAnyOrder("forced.log", "sub/b.log", "sub/deep/c.txt", "va");
         assertThat(tree.isUntracked(directory.resolve("doc"))).isTrue();
         assertThat(tree.isUntracked(directory.resolve("sub"))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, sha1", "4, sha1", "2, sha256"})
+    void aSplitIndexListsWhatGitLists(int indexVersion, String hash) throws Exception {
+        var project = new TestProject(directory);
+        project.run("git", "init", "-q", "--object-format=" + hash);
+        project.run("git", "config", "splitIndex.maxPercentChange", "100");
+        for (int i = 0; i < 600; i++) {
+            project.write("part" + i / 200 + "/" + i, "");
+        }
+        project.run("git", "add", ".");
+        project.run("git", "update-index", "--index-version", Integer.toString(indexVersion));
+        project.run("git", "update-index", "--split-index");
+        // The bitmap of deleted entries gets single bits, and runs of ones and of zeros.
+        project.run("git", "rm", "-qr", "--cached", "part0/1", "part1", "part2/599");
+        project.write("part0/2", "changed");
+        project.write("added", "");
+        project.run("git", "add", "part0/2", "added");
+        var index = directory.resolve(".git/index");
+        int hashBytes = hash.equals("sha1") ? 20 : 32;
+
+        assertThat(GitIndex.read(index, hashBytes).orElseThrow())
+                .containsExactlyElementsOf(
+                        project.run("git", "ls-files").lines().toList());
+
+        Files.delete(directory.resolve(
+                project.run("git", "rev-parse", "--shared-index-path").strip()));
+        assertThat(GitIndex.read(index, hashBytes)).isEmpty();
     }
 }
