@@ -111,10 +111,8 @@ public final class RequestCredentials {
 
     /** Checks the latest pull of each version, because the tasks of a rollback start from an image that is present. */
     private boolean hasDeniedPull(ServiceSpec service) {
-        var id = LoginPlans.serviceId(state, service.name());
-        var latestBySpec = state.tasks()
-                .values()
-                .filter(task -> id.equals(Optional.of(task.key().service())))
+        var latestBySpec = LoginPlans.serviceId(state, service.name()).stream()
+                .flatMap(id -> state.tasks().of(id).values())
                 .filter(task -> PHASES_AFTER_PULL.contains(task.status().phase()))
                 .collect(Collectors.toMap(
                         Task::spec, task -> task, BinaryOperator.maxBy(Comparator.comparing(Task::createdAt))));
