@@ -46,7 +46,7 @@ public interface EngineVolumes {
     String directory() throws RuntimeFailure;
 
     /**
-     * Deletes the volume. Also deletes the containers of ended tasks that mount it, because they would block its
+     * Deletes the volume. Also deletes the containers of tasks that mount it and do not run, because they would block its
      * removal.
      */
     void remove(String name) throws RuntimeFailure;

@@ -117,9 +117,7 @@ public final class DockerVolumes implements EngineVolumes {
     @Override
     public void remove(String name) throws RuntimeFailure {
         for (var mounting : requireOnlyStoppedTasks(name)) {
-            if (mounting.ended()) {
-                removeContainer(mounting.id());
-            }
+            removeContainer(mounting.id());
         }
         var deadline = Deadline.after(releaseTimeout);
         while (true) {

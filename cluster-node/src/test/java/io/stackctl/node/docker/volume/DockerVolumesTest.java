@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Removes a volume while the agent is removing the container of its last task. */
+/** Removes a volume that the container of its last task still mounts. */
 class DockerVolumesTest {
     /** The engine drops a container from its list before it releases the container's volumes. */
     private static final String UNLISTED = "unlisted";
@@ -29,6 +29,7 @@ class DockerVolumesTest {
     /** The container's remaining states. Each refused removal of the volume advances to the next. */
     private final Queue<String> states = new ConcurrentLinkedQueue<>();
 
+    private volatile boolean agentIsRemoving = true;
     private volatile boolean removed;
 
     @ParameterizedTest
@@ -37,6 +38,25 @@ class DockerVolumesTest {
         remove(List.of(state, UNLISTED), Duration.ofMinutes(1));
 
         assertThat(removed).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exited", "dead", "created"})
+    void aContainerThatTheAgentKeepsAsHistoryIsRemovedFirst(String state) throws Exception {
+        agentIsRemoving = false;
+
+        remove(Collections.nCopies(100, state), Duration.ZERO);
+
+        assertThat(removed).isTrue();
+    }
+
+    @Test
+    void aContainerThatIsCreatedDuringTheWaitIsLeftAlone() {
+        agentIsRemoving = false;
+
+        assertThatThrownBy(() -> remove(List.of(UNLISTED, "created", "running"), Duration.ofMinutes(1)))
+                .hasMessageContaining("is mounted by container demo_db.1");
+        assertThat(removed).isFalse();
     }
 
     @Test
@@ -70,13 +90,22 @@ class DockerVolumesTest {
         switch (exchange.getRequestURI().getPath().replaceFirst("^/v[0-9.]+/", "/")) {
             case "/version" -> respond(exchange, 200, "{'ApiVersion': '1.44', 'MinAPIVersion': '1.24'}");
             case "/containers/json" -> respond(exchange, 200, containers());
-            case "/containers/c1" -> respond(exchange, 409, "{'message': 'removal is already in progress'}");
+            case "/containers/c1" -> removeContainer(exchange);
             case "/volumes/demo_data" -> {
                 removed = states.poll() == null;
                 respond(exchange, removed ? 200 : 409, removed ? "{}" : "{'message': 'volume is in use - [c1]'}");
             }
             default -> respond(exchange, 500, "{}");
         }
+    }
+
+    private void removeContainer(HttpExchange exchange) throws IOException {
+        if (agentIsRemoving) {
+            respond(exchange, 409, "{'message': 'removal is already in progress'}");
+            return;
+        }
+        states.clear();
+        respond(exchange, 200, "{}");
     }
 
     private String containers() {
