@@ -104,6 +104,12 @@ public final class Networks {
     private void create(NetworkAssignment network) throws RuntimeFailure {
         forgetRemoved();
         if (!network.equals(created.get(network.id()))) {
+            // After `rm` and a new deploy, the sweep may not have reached the old network yet.
+            for (var old : List.copyOf(created.values())) {
+                if (sharesNameOrAddresses(old, network)) {
+                    removeIfUnused(old.id());
+                }
+            }
             runtime.ensureNetwork(network);
             try {
                 joiner.join(network);
@@ -115,6 +121,14 @@ public final class Networks {
             created.put(network.id(), network);
             completedOperations.incrementAndGet();
         }
+    }
+
+    private static boolean sharesNameOrAddresses(NetworkAssignment first, NetworkAssignment second) {
+        return first.spec().name().equals(second.spec().name())
+                || first.subnet().overlaps(second.subnet())
+                || first.ipv6()
+                        .flatMap(subnet -> second.ipv6().filter(subnet::overlaps))
+                        .isPresent();
     }
 
     /**
@@ -224,22 +238,24 @@ public final class Networks {
         // Include networks created since the list was read.
         created.keySet().forEach(id -> existing.add(id.value()));
         for (var name : existing) {
-            var id = new NetworkId(name);
-            if (desired.containsKey(id)) {
-                continue;
+            removeIfUnused(new NetworkId(name));
+        }
+    }
+
+    private void removeIfUnused(NetworkId id) throws RuntimeFailure {
+        if (desired.containsKey(id)) {
+            return;
+        }
+        try {
+            created.remove(id);
+            // Check again: the network may have just become desired, and another thread may have seen it as created.
+            if (!desired.containsKey(id)) {
+                runtime.removeNetwork(id.value());
+                completedOperations.incrementAndGet();
             }
-            try {
-                created.remove(id);
-                // Check again: the network may have just become desired, and another thread may have seen it as
-                // created.
-                if (!desired.containsKey(id)) {
-                    runtime.removeNetwork(name);
-                    completedOperations.incrementAndGet();
-                }
-            } catch (RuntimeFailure failure) {
-                if (failure.kind() != RuntimeFailure.Kind.CONFLICT && failure.kind() != RuntimeFailure.Kind.REFUSED) {
-                    throw failure;
-                }
+        } catch (RuntimeFailure failure) {
+            if (failure.kind() != RuntimeFailure.Kind.CONFLICT && failure.kind() != RuntimeFailure.Kind.REFUSED) {
+                throw failure;
             }
         }
     }

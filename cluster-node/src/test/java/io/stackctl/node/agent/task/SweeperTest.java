@@ -63,6 +63,25 @@ class SweeperTest {
     }
 
     @Test
+    void aNewNetworkDoesNotWaitForTheSweepToFreeItsSubnet() throws Exception {
+        try (var bench = new WorkerFixture(directory)) {
+            var networks = bench.context().networks();
+            networks.setDesired(nodeState(1)
+                    .network("old", "10.1.0.0/24")
+                    .network("other", "10.2.0.0/24")
+                    .build()
+                    .networks());
+            assertThat(networks.ensureAll(() -> false).failure()).isEmpty();
+
+            networks.setDesired(
+                    nodeState(2).network("new", "10.1.0.0/16").build().networks());
+
+            assertThat(networks.ensureAll(() -> false).failure()).isEmpty();
+            assertThat(bench.engine.networks()).containsExactlyInAnyOrder("new", "other");
+        }
+    }
+
+    @Test
     void networksAreCreatedWhileTheEngineIsSlowToListThem() throws Exception {
         try (var bench = new WorkerFixture(directory)) {
             var networks = bench.context().networks();
