@@ -60,8 +60,11 @@ public final class EngineLimits {
     /** How long to wait for the exit code of a command that has closed its output. */
     public static final Duration EXIT_CODE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The poll interval for the exit code. */
-    public static final Duration EXIT_CODE_POLL_INTERVAL = Duration.ofMillis(20);
+    /** The poll interval for the PID and the exit code of a process. */
+    public static final Duration PROCESS_POLL_INTERVAL = Duration.ofMillis(20);
+
+    /** How long the engine may take to report the PID of an exec that it has begun to start. */
+    public static final Duration EXEC_START_TIMEOUT = Duration.ofSeconds(10);
 
     /** The maximum number of symbolic links followed in a container. */
     public static final int MAX_SYMLINKS = 16;

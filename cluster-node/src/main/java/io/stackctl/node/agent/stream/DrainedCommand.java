@@ -19,7 +19,9 @@ public final class DrainedCommand implements ContainerCommand {
     private volatile Optional<MainProcess> process = Optional.empty();
     private Optional<RuntimeFailure> failure = Optional.empty();
     private int bufferedBytes;
+    private int capacity = Limits.READ_AHEAD_BYTES;
     private boolean lookupStarted;
+    private volatile boolean lookupFinished;
     private Deadline nextPoll = Deadline.expired();
     private boolean exited;
     private boolean ended;
@@ -64,22 +66,29 @@ public final class DrainedCommand implements ContainerCommand {
             nextPoll = Deadline.after(Limits.EXIT_POLL_INTERVAL);
             Thread.ofVirtual().name("command-process").start(this::lookUpProcess);
         }
-        while (!ended && bufferedBytes >= (exited ? Limits.DRAIN_BYTES : Limits.READ_AHEAD_BYTES)) {
+        while (!ended && bufferedBytes >= capacity) {
             wait(Limits.EXIT_POLL_INTERVAL.toMillis());
             pollProcess();
         }
-        if (exited) {
+        if (capacity > Limits.READ_AHEAD_BYTES) {
             pollProcess();
         }
         return !ended;
     }
 
-    /** A process that is unknown counts as exited, which at worst fills the larger buffer. */
     private void pollProcess() {
-        if (nextPoll.hasExpired()) {
-            nextPoll = Deadline.after(Limits.EXIT_POLL_INTERVAL);
-            exited = process.filter(isRunning).isEmpty();
+        if (exited || !nextPoll.hasExpired()) {
+            return;
         }
+        nextPoll = Deadline.after(Limits.EXIT_POLL_INTERVAL);
+        if (!lookupFinished) {
+            // The engine is either busy, or waiting for the output of a process that has exited.
+            capacity = Limits.DRAIN_BYTES;
+            return;
+        }
+        exited = process.filter(isRunning).isEmpty();
+        // What was read during a slow lookup must not take the room for the end of the output.
+        capacity = exited ? bufferedBytes + Limits.DRAIN_BYTES : Limits.READ_AHEAD_BYTES;
     }
 
     private void lookUpProcess() {
@@ -88,6 +97,7 @@ public final class DrainedCommand implements ContainerCommand {
         } catch (RuntimeFailure _) {
             // The process stays unknown. The stream itself reports the loss of the engine.
         }
+        lookupFinished = true;
     }
 
     private synchronized void end(Optional<RuntimeFailure> cause) {

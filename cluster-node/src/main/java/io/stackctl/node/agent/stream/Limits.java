@@ -7,7 +7,7 @@ final class Limits {
     /** The output that is buffered while a process runs. */
     static final int READ_AHEAD_BYTES = 128 << 10;
 
-    /** The output that is buffered after a process has exited. It must exceed the engine's own buffers. */
+    /** The additional output that is buffered after a process has exited. It must exceed the engine's own buffers. */
     static final int DRAIN_BYTES = 4 << 20;
 
     /** How often a process with a full buffer is checked. It must be well below the engine's two seconds. */

@@ -3,13 +3,16 @@ package io.stackctl.node.docker.exec;
 import io.stackctl.node.docker.ApiVersion;
 import io.stackctl.node.docker.ContainerCommand;
 import io.stackctl.node.docker.ContainerCommand.MainProcess;
+import io.stackctl.node.docker.EngineLimits;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.container.ContainerRequest;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
 import io.stackctl.node.docker.http.EngineStream;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** An exec instance in a container. */
 record EngineCommand(EngineHttp http, String id) implements EngineProcessStream.RemoteProcess {
@@ -58,7 +61,7 @@ record EngineCommand(EngineHttp http, String id) implements EngineProcessStream.
 
     @Override
     public State state() throws RuntimeFailure {
-        var state = http.call(EngineCall.get("exec", id, "json"));
+        var state = inspectOnceStarted();
         boolean running = state.path("Running").asBoolean(false);
         return new State(
                 running,
@@ -68,6 +71,25 @@ record EngineCommand(EngineHttp http, String id) implements EngineProcessStream.
                                 state.path("ContainerID").asString(""),
                                 state.path("Pid").asLong(0)))
                         : Optional.empty());
+    }
+
+    /** The engine reports an exec as running, and forwards its output, before it knows the PID. */
+    private JsonNode inspectOnceStarted() throws RuntimeFailure {
+        var deadline = Deadline.after(EngineLimits.EXEC_START_TIMEOUT);
+        while (true) {
+            var state = http.call(EngineCall.get("exec", id, "json"));
+            boolean starting =
+                    state.path("Running").asBoolean(false) && state.path("Pid").asLong(-1) == 0;
+            if (!starting || deadline.hasExpired()) {
+                return state;
+            }
+            try {
+                Thread.sleep(EngineLimits.PROCESS_POLL_INTERVAL);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return state;
+            }
+        }
     }
 
     @Override

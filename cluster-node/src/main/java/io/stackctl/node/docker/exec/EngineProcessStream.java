@@ -154,7 +154,7 @@ final class EngineProcessStream implements ContainerCommand {
                 throw new RuntimeFailure(
                         RuntimeFailure.Kind.BROKEN, "the process closed its output but is still running");
             }
-            TimeUnit.NANOSECONDS.sleep(EngineLimits.EXIT_CODE_POLL_INTERVAL.toNanos());
+            TimeUnit.NANOSECONDS.sleep(EngineLimits.PROCESS_POLL_INTERVAL.toNanos());
         }
     }
 
