@@ -117,6 +117,7 @@ class InvalidSpecsTest {
         for (var target : List.of("data", "", "/", "/a/..")) {
             assertApiRefuses(mounting(bind("/srv", target)), "invalid mount target");
         }
+        assertApiRefuses(mounting(bind("/srv", "d:/data")), "give the volume a longer name");
         assertApiRefuses(mounting(bind("srv", "/data")), "invalid bind mount source");
         assertApiRefuses(mounting(bind("/a", "/data"), bind("/b", "/data/")), "duplicate mount point: /data");
     }

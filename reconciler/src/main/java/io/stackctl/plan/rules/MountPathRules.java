@@ -28,7 +28,7 @@ final class MountPathRules {
             if (isRelative(mount.target())) {
                 problems.add(problem(
                         "invalid mount target, must be an absolute path: " + mount.target(),
-                        "use the full path in the container"));
+                        relativeTargetRemedy(mount.target())));
             } else if (target.equals("/")) {
                 problems.add(problem("invalid mount target, must not be '/'", "mount it at a subdirectory"));
             } else if (!targets.add(target)) {
@@ -36,6 +36,13 @@ final class MountPathRules {
             }
         }
         return problems;
+    }
+
+    private static String relativeTargetRemedy(String target) {
+        boolean startsWithDrive = target.indexOf(':') == 1;
+        return startsWithDrive
+                ? "one letter before a colon is read as a Windows drive; give the volume a longer name"
+                : "use the full path in the container";
     }
 
     private static boolean isRelative(String path) {
