@@ -130,7 +130,13 @@ class ClusterVolumeRecordsTest {
     private void lose(String service, String volume) {
         manager.good("stop", service);
         docker(worker, "container", "prune", "--force");
-        docker(worker, "volume", "rm", volume);
+        var docker = Commands.path("docker", "docker.io");
+        var engine = worker.host().engine().address();
+        // The prune skips a container that the agent is still removing.
+        Await.until(
+                "the engine removes " + volume,
+                LabCluster.LIMIT,
+                () -> Commands.run(docker, "-H", engine, "volume", "rm", volume) == 0);
     }
 
     private void awaitReason(String stack, String reason) {

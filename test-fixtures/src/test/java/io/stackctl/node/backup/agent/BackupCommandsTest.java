@@ -268,6 +268,7 @@ class BackupCommandsTest {
         var writer = run(
                 "-v probed:/a --health-cmd 'test ! -e /sick' --health-interval 4s --health-retries 1",
                 "while :; do echo >> /a/n; usleep 1000; done");
+        Await.until("the writer has started", LIMIT, () -> Files.exists(data("probed/_data/n")));
         long deadline = System.nanoTime() + LIMIT.toNanos();
         while (health(writer).equals("starting 0") && System.nanoTime() < deadline) {
             assertThat(backup(LIMIT, false, "probed").tags()).doesNotContain("pause=0");
