@@ -187,8 +187,9 @@ class StackRemediesTest {
     @Test
     void aWaitingServiceIsExplained() throws IOException {
         String deploy = web("deploy: {placement: {constraints: [node.labels.disk == ssd]}}");
-        assertThat(host.follow(host.refused(deploy + " --allow-pending --timeout 1s"), "ps"))
-                .contains("Pending");
+        assertThat(host.consult(
+                        host.refused(deploy + " --allow-pending --timeout 1s"), "status --wait", "--timeout 1s"))
+                .contains("exit code 5", "pending", "scheduling constraints not satisfied");
         assertThat(host.follow(
                         host.refused("service update --timeout 1s --env-add A=1 --allow-pending " + web), "service ps"))
                 .contains("Pending");
