@@ -7,13 +7,17 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The soak test's loss of a node whose volume has a standby. Failovers before {@code since} belong to earlier steps. */
 record SoakFailover(LabCluster lab, SoakCluster cluster, SoakLedger ledger, Instant since) {
-    /** Keeps the volume's node powered off until its standby has been promoted. */
-    void loseNodeOf(String volume, boolean automatic) {
+    void awaitNewCopy(String volume) {
         Await.until(volume + " has a new standby copy", LabCluster.LIMIT, () -> {
             var standby = standby(volume);
             return standby.path("State").asString("").equals("ready")
                     && StandbySite.time(standby, "DataAt").isAfter(since);
         });
+    }
+
+    /** Keeps the volume's node powered off until its standby has been promoted. */
+    void loseNodeOf(String volume, boolean automatic) {
+        awaitNewCopy(volume);
         var source = lab.member(cluster.location(SoakStack.qualified(volume)).orElseThrow());
         cluster.whilePoweredOff(source, () -> {
             if (!automatic) {
