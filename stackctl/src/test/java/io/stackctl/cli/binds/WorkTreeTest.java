@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,5 +77,21 @@ class WorkTreeTest {
         Files.delete(directory.resolve(
                 project.run("git", "rev-parse", "--shared-index-path").strip()));
         assertThat(GitIndex.read(index, hashBytes)).isEmpty();
+    }
+
+    @Test
+    void aSparseIndexListsTheFilesOfTheSelectedDirectoryOnly() throws Exception {
+        var project = new TestProject(directory);
+        project.run("git", "init", "-q");
+        project.write("site/index.html", "");
+        project.write("other/1", "");
+        project.write("other/2", "");
+        project.run("git", "add", ".");
+        project.run("git", "-c", "user.name=test", "-c", "user.email=test@example.invalid", "commit", "-qm", "Add");
+
+        project.run("git", "sparse-checkout", "set", "--sparse-index", "site");
+
+        assertThat(GitIndex.read(directory.resolve(".git/index"), 20).orElseThrow())
+                .containsExactly("other/", "site/index.html");
     }
 }
