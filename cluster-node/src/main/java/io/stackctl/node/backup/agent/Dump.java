@@ -1,6 +1,7 @@
 package io.stackctl.node.backup.agent;
 
 import io.stackctl.node.agent.process.Processes;
+import io.stackctl.node.agent.stream.DrainedCommand;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.docker.ContainerCommand;
 import io.stackctl.node.docker.ContainerRuntime;
@@ -74,9 +75,10 @@ record Dump(
     private ContainerCommand start() throws RuntimeFailure, InterruptedException {
         pauseLock.lockInterruptibly();
         try {
-            return runtime.operations(command.getContainerId())
+            var exec = runtime.operations(command.getContainerId())
                     .exec(new ContainerCommand.ExecConfig(
                             command.getCommandList(), List.of(), "", "", Optional.empty(), false, false));
+            return DrainedCommand.of(exec, process -> processes.runsIn(process.container(), process.pid()));
         } finally {
             pauseLock.unlock();
         }

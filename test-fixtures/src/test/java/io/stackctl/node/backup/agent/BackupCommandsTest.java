@@ -48,6 +48,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -494,15 +496,49 @@ docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
         assertThat(new Restic(repository).snapshots(List.of())).hasSize(1);
     }
 
+    @Test
+    void aDumpIsCompleteEvenIfItsSpoolingStallsWhileTheCommandExits() throws Exception {
+        var container = run("", "sleep 999");
+        var request = dumpRequest(container, """
+                dd if=/dev/zero bs=4096 2>/dev/null &
+                written() { sed -n "s/wchar: //p" /proc/$!/io; }
+                until before=$(written); sleep 2; [ $before = $(written) ]; do :; done
+                kill $!; echo $before > /written
+                """);
+        var progress = new ProgressMeter();
+        var dump = new FutureTask<>(
+                new Dump(runtime, volumes, new KernelProcesses(), new ReentrantLock(), progress, request)::run);
+
+        // The spooling blocks on the meter, as it would on a slow disk.
+        synchronized (progress) {
+            Thread.ofPlatform().start(dump);
+            Await.until(
+                    "the command is exiting",
+                    LIMIT,
+                    () -> shell("docker diff " + container).contains("/written"));
+            Await.until(
+                    "the engine has closed the command's pipes",
+                    LIMIT,
+                    () -> shell("docker inspect -f {{.ExecIDs}} " + container).equals("[]"));
+        }
+
+        var saved = new ByteArrayOutputStream();
+        new Restic(repository).dump(dump.get().getSnapshot(), "/db.dump", saved);
+        assertThat(saved.size())
+                .isGreaterThanOrEqualTo(Integer.parseInt(shell("docker exec " + container + " cat /written")));
+    }
+
     private void dump(String container, String script, Leader leader) throws Exception {
-        commands.dump(
-                DumpBackup.newBuilder()
-                        .setRepository(repository)
-                        .setContainerId(container)
-                        .addAllCommand(List.of("sh", "-c", script))
-                        .setFile("db.dump")
-                        .build(),
-                leader);
+        commands.dump(dumpRequest(container, script), leader);
+    }
+
+    private DumpBackup dumpRequest(String container, String script) {
+        return DumpBackup.newBuilder()
+                .setRepository(repository)
+                .setContainerId(container)
+                .addAllCommand(List.of("sh", "-c", script))
+                .setFile("db.dump")
+                .build();
     }
 
     private Restic.Snapshot backup(Duration pause, boolean fallback, String... names) throws Exception {
