@@ -2,7 +2,7 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.wire.FieldFormats;
+import io.stackctl.wire.ReaderFormat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +19,7 @@ class VersionCommandTest {
         var lines = CommandRun.of(cluster, "version").out().lines().toList();
         assertThat(lines).hasSize(3);
         assertThat(lines.get(0)).matches("VERSION +JAVA +PLATFORM +COMMIT +FORMATS +PROGRAM *");
-        assertThat(lines.get(1))
-                .matches("development +25\\S* +Linux/\\S+ +1-" + FieldFormats.newest() + " +stackctl *");
+        assertThat(lines.get(1)).matches("development +25\\S* +Linux/\\S+ +1-" + ReaderFormat.NEWEST + " +stackctl *");
         assertThat(lines.get(2)).matches("0\\.1\\.0 +0123456789ab +1-2 +stackd *");
     }
 

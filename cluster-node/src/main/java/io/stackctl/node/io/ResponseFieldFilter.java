@@ -20,7 +20,7 @@ public final class ResponseFieldFilter implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         int clientFormat = ReaderFormat.of(headers);
-        boolean compatible = clientFormat >= FieldFormats.newest()
+        boolean compatible = clientFormat >= ReaderFormat.NEWEST
                 || !ControlGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
         return next.startCall(compatible ? call : filtering(call, clientFormat), headers);
     }

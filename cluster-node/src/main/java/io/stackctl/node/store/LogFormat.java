@@ -2,6 +2,7 @@ package io.stackctl.node.store;
 
 import io.stackctl.cluster.Transaction;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.TransactionCodec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -12,13 +13,11 @@ import java.util.Arrays;
  * supports.
  */
 public final class LogFormat {
-    private static final int CURRENT = 10;
-
     /**
      * The highest format that this version reads, which a node announces in its description. Upgrade tests set the
      * system property to simulate another version.
      */
-    public static final int HIGHEST = Integer.getInteger("stackctl.log-format", CURRENT);
+    public static final int HIGHEST = Integer.getInteger("stackctl.log-format", ReaderFormat.NEWEST);
 
     private LogFormat() {}
 

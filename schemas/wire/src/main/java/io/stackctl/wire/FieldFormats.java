@@ -4,7 +4,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.stackctl.wire.proto.FieldFormatOptions;
-import io.stackctl.wire.proto.TransactionMessage;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +23,6 @@ public final class FieldFormats {
     private static final Map<Descriptor, Integer> NEWEST = new ConcurrentHashMap<>();
 
     private FieldFormats() {}
-
-    /** Returns the highest log format version that added a field known to this build. */
-    public static int newest() {
-        return newest(TransactionMessage.getDescriptor());
-    }
 
     /** Returns the name of a set field that readers of {@code format} do not know, or empty if there is none. */
     public static Optional<String> newerField(Message message, int format) {
@@ -124,7 +118,8 @@ public final class FieldFormats {
         return Math.max(FIRST_FORMAT, field.getOptions().getExtension(FieldFormatOptions.since));
     }
 
-    private static int newest(Descriptor type) {
+    /** Returns the highest format of any field at any depth. */
+    static int newest(Descriptor type) {
         var cached = NEWEST.get(type);
         if (cached != null) {
             return cached;

@@ -13,11 +13,8 @@ public final class ReaderFormat {
     /** The format assumed for older clients, which send no header. */
     private static final int FIRST_FORMAT = 1;
 
-    /**
-     * The newest format that this build knows. It duplicates {@link FieldFormats#newest}, because computing that value
-     * would take longer than many CLI commands do in total.
-     */
-    public static final int NEWEST = 9;
+    /** The newest format that this build knows, in the CLI and in the daemon. */
+    public static final int NEWEST = 10;
 
     private static final Metadata.Key<String> KEY =
             Metadata.Key.of("stackctl-reads-format", Metadata.ASCII_STRING_MARSHALLER);

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.RandomRecords;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.TransactionMessage;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +45,11 @@ class FieldFormatsTest {
 
     @Test
     void clientsReportTheNewestFormatThatThisProgramKnows() {
-        assertThat(ReaderFormat.NEWEST).isEqualTo(FieldFormats.newest());
+        // A format can add fields to the agents' protocol alone.
+        var agentMessages = ExecInput.getDescriptor().getFile().getMessageTypes().stream();
+        var formats = Stream.concat(Stream.of(TransactionMessage.getDescriptor()), agentMessages)
+                .mapToInt(FieldFormats::newest);
+
+        assertThat(formats.max()).hasValue(ReaderFormat.NEWEST);
     }
 }

@@ -29,7 +29,6 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Caller;
-import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.MetadataLimit;
 import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.RaftGrpc;
@@ -157,7 +156,7 @@ class ForwardingTest {
                 .withInterceptors(ReaderFormat.announcer(), MetadataLimit.announcer())
                 .call(request(1));
 
-        assertThat(ReaderFormat.of(received.get())).isEqualTo(FieldFormats.newest());
+        assertThat(ReaderFormat.of(received.get())).isEqualTo(ReaderFormat.NEWEST);
         assertThat(MetadataLimit.of(received.get())).isEqualTo(MetadataLimit.MAX_BYTES);
     }
 

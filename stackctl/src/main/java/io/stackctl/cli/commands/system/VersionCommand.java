@@ -11,7 +11,7 @@ import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.Output;
 import io.stackctl.template.Value;
 import io.stackctl.wire.Build;
-import io.stackctl.wire.FieldFormats;
+import io.stackctl.wire.ReaderFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +93,7 @@ public final class VersionCommand implements Callable<Integer> {
         var client = row(
                 "stackctl",
                 Build.CURRENT,
-                FieldFormats.newest(),
+                ReaderFormat.NEWEST,
                 Runtime.version().toString(),
                 System.getProperty("os.name") + "/" + System.getProperty("os.arch"));
         var build = status.map(DaemonStatus::build).orElse(new Build("", ""));
