@@ -59,6 +59,8 @@ public final class Dialer {
                 .intercept(MetadataLimit.announcer())
                 .keepAliveTime(TrustLimits.KEEP_ALIVE_INTERVAL.toSeconds(), TimeUnit.SECONDS)
                 .keepAliveTimeout(TrustLimits.KEEP_ALIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                // An idle connection to a host that lost power would otherwise fail the next call after its reboot.
+                .keepAliveWithoutCalls(true)
                 // Nodes connect directly, even if the host is configured with a proxy.
                 .proxyDetector(_ -> null)
                 .sslContext(context)

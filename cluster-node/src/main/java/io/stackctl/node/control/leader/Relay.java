@@ -3,6 +3,7 @@ package io.stackctl.node.control.leader;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
+import io.grpc.ClientStreamTracer;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
@@ -23,6 +24,7 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
     private final @Nullable Deadline deadline;
     private volatile Optional<ClientCall<Q, R>> outgoing = Optional.empty();
     private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile boolean closedByLeader;
 
     Relay(ServerCall<Q, R> caller, Metadata headers) {
         this.caller = caller;
@@ -38,7 +40,7 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
             return;
         }
         var options = deadline == null ? CallOptions.DEFAULT : CallOptions.DEFAULT.withDeadline(deadline);
-        var call = channel.newCall(caller.getMethodDescriptor(), options);
+        var call = channel.newCall(caller.getMethodDescriptor(), options.withStreamTracerFactory(new TrailerWatch()));
         call.start(new ResponseListener(call), headers);
         call.request(1);
         // Publish the call only after starting it: the caller's listener runs on another thread, and a call cannot be
@@ -99,6 +101,27 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
         outgoing.ifPresent(call -> call.request(1));
     }
 
+    /** The transport's own descriptions, such as "io exception", do not say which connection failed. */
+    private Status explain(Status status) {
+        boolean connectionFailed = status.getCode() == Status.Code.UNAVAILABLE && !closedByLeader;
+        return connectionFailed
+                ? status.withDescription(Replies.unknownOutcome("the connection to the leader failed"))
+                : status;
+    }
+
+    /** Only a status that the leader sent arrives in trailers. */
+    private final class TrailerWatch extends ClientStreamTracer.Factory {
+        @Override
+        public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata requestHeaders) {
+            return new ClientStreamTracer() {
+                @Override
+                public void inboundTrailers(Metadata trailers) {
+                    closedByLeader = true;
+                }
+            };
+        }
+    }
+
     private final class ResponseListener extends ClientCall.Listener<R> {
         private final ClientCall<Q, R> call;
 
@@ -123,7 +146,7 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
         public void onClose(Status status, Metadata trailers) {
             synchronized (Relay.this) {
                 if (markEnded()) {
-                    caller.close(status, trailers);
+                    caller.close(explain(status), trailers);
                 }
             }
         }

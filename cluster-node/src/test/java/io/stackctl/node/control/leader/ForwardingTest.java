@@ -1,6 +1,7 @@
 package io.stackctl.node.control.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
@@ -8,6 +9,7 @@ import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
@@ -18,6 +20,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.Change;
@@ -34,6 +37,9 @@ import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.RaftGrpc;
 import io.stackctl.wire.proto.RaftReply;
 import io.stackctl.wire.proto.RaftRequest;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -120,6 +126,15 @@ class ForwardingTest {
         return channel;
     }
 
+    private ManagedChannel dial(int port) {
+        var channel = ManagedChannelBuilder.forAddress("127.0.0.1", port)
+                .proxyDetector(_ -> null)
+                .usePlaintext()
+                .build();
+        channels.add(channel);
+        return channel;
+    }
+
     private static Forwarding to(Optional<Channel> leader) {
         return new Forwarding(new NodeId("follower"), () -> false, () -> leader, Optional.empty(), BEHALF);
     }
@@ -137,6 +152,42 @@ class ForwardingTest {
 
         assertThat(reply.getSequence()).isEqualTo(7);
         assertThat(reply.getBody().toStringUtf8()).isEqualTo("leader");
+    }
+
+    @Test
+    void aBrokenConnectionToTheLeaderIsExplained() throws Exception {
+        try (var port = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
+            var leader = dial(port.getLocalPort());
+            var follower = serve(new Echo("follower"), to(Optional.of(leader)));
+
+            var reply = RaftGrpc.newFutureStub(follower).call(request(7));
+            try (var connection = port.accept()) {
+                var _ = connection.getInputStream().read();
+                connection.setSoLinger(true, 0);
+            }
+
+            assertThatThrownBy(reply::get)
+                    .hasMessageContainingAll("UNAVAILABLE", "the connection to the leader failed", "run it again");
+        }
+    }
+
+    @Test
+    void aFormerLeaderThatRefusesKeepsItsOwnExplanation() throws Exception {
+        var leader = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0))
+                .addService(new RaftGrpc.RaftImplBase() {
+                    @Override
+                    public void call(RaftRequest request, StreamObserver<RaftReply> replies) {
+                        replies.onError(
+                                Status.UNAVAILABLE.withDescription("no leader").asException());
+                    }
+                })
+                .build()
+                .start();
+        servers.add(leader);
+        var follower = serve(new Echo("follower"), to(Optional.of(dial(leader.getPort()))));
+
+        assertThatThrownBy(() -> RaftGrpc.newBlockingStub(follower).call(request(7)))
+                .hasMessage("UNAVAILABLE: no leader");
     }
 
     @Test
