@@ -320,8 +320,8 @@ final class BindClassifier {
             throw BindProblem.invalid(
                     "cannot tell which files of `" + source.name() + "` git tracks: the index of the repository at "
                             + git.root() + " is unreadable or damaged, or lists over a million files",
-                    "run `git status` there to see the cause, or deploy from a new clone; in a clone that large,"
-                            + " run `git sparse-checkout set --sparse-index DIRECTORY` with the project's directory");
+                    "run `git status` there to see the cause, or deploy from a new clone; if the repository is that"
+                            + " large, give the new clone a sparse index with the project and every bound directory");
         }
         return git;
     }
