@@ -11,11 +11,13 @@ import java.util.function.Predicate;
 /**
  * Reads the rest of a process's output as soon as the process exits. Two seconds after an exit, the engine silently discards the
  * output that is still in its pipes, which would cut off the end for a slow client. While the process runs, backpressure applies.
+ * If the exit could not be seen in time, the stream ends with a failure, so that nobody takes a part of the output for the whole.
  */
 public final class DrainedCommand implements ContainerCommand {
     private final ContainerCommand command;
     private final Predicate<MainProcess> isRunning;
     private final Deque<Output> buffer = new ArrayDeque<>();
+    private final RecentStall stall = new RecentStall();
     private volatile Optional<MainProcess> process = Optional.empty();
     private Optional<RuntimeFailure> failure = Optional.empty();
     private int bufferedBytes;
@@ -44,12 +46,22 @@ public final class DrainedCommand implements ContainerCommand {
             while (output.isPresent() && put(output.get())) {
                 output = command.next();
             }
-            end(Optional.empty());
+            end(incompleteOutput());
         } catch (RuntimeFailure broken) {
             end(Optional.of(broken));
         } catch (InterruptedException _) {
             end(Optional.of(interrupted()));
         }
+    }
+
+    private synchronized Optional<RuntimeFailure> incompleteOutput() {
+        if (ended || !stall.mayHaveLostOutput()) {
+            return Optional.empty();
+        }
+        return Optional.of(new RuntimeFailure(
+                RuntimeFailure.Kind.BROKEN,
+                "the command has ended, but the engine may have dropped the end of its output, which was read too"
+                        + " slowly; use a faster destination, and give a daemon in a container --pid host"));
     }
 
     private static RuntimeFailure interrupted() {
@@ -60,6 +72,7 @@ public final class DrainedCommand implements ContainerCommand {
     private synchronized boolean put(Output output) throws InterruptedException {
         buffer.add(output);
         bufferedBytes += output.bytes().size();
+        stall.addOutput(output.bytes().size());
         notifyAll();
         if (bufferedBytes >= Limits.READ_AHEAD_BYTES && !lookupStarted) {
             lookupStarted = true;
@@ -67,7 +80,9 @@ public final class DrainedCommand implements ContainerCommand {
             Thread.ofVirtual().name("command-process").start(this::lookUpProcess);
         }
         while (!ended && bufferedBytes >= capacity) {
+            var pause = Deadline.after(Limits.EXIT_POLL_INTERVAL);
             wait(Limits.EXIT_POLL_INTERVAL.toMillis());
+            stall.addWait(pause.elapsed());
             pollProcess();
         }
         if (capacity > Limits.READ_AHEAD_BYTES) {
@@ -87,6 +102,9 @@ public final class DrainedCommand implements ContainerCommand {
             return;
         }
         exited = process.filter(isRunning).isEmpty();
+        if (!exited) {
+            stall.clear();
+        }
         // What was read during a slow lookup must not take the room for the end of the output.
         capacity = exited ? bufferedBytes + Limits.DRAIN_BYTES : Limits.READ_AHEAD_BYTES;
     }

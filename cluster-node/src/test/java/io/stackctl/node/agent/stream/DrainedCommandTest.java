@@ -1,31 +1,45 @@
 package io.stackctl.node.agent.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.Bytes;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.docker.ContainerCommand;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The client reads nothing, and the process writes without end. */
+/** The client stalls, and the process writes until the test ends its output. */
 class DrainedCommandTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration ENGINE_GRACE = Duration.ofSeconds(2);
     private static final int CHUNK_BYTES = 32 << 10;
 
     private final CompletableFuture<ContainerCommand.MainProcess> lookup = new CompletableFuture<>();
     private final AtomicInteger bytesRead = new AtomicInteger();
     private final AtomicInteger polls = new AtomicInteger();
     private volatile boolean running = true;
+    private volatile int outputBytes = Integer.MAX_VALUE;
+    private volatile boolean lookupFails;
+
+    enum HiddenExit {
+        FAILED_LOOKUP,
+        PENDING_LOOKUP,
+        OTHER_PID_NAMESPACE
+    }
 
     @ParameterizedTest(name = "slow lookup: {0}")
     @ValueSource(booleans = {false, true})
     void thereIsRoomForTheEndOfTheOutputWhenTheProcessExits(boolean slowLookup) {
-        try (var _ = DrainedCommand.of(new EndlessCommand(), _ -> isRunning())) {
+        try (var _ = DrainedCommand.of(new WritingCommand(), _ -> isRunning())) {
             if (slowLookup) {
                 Await.until("the buffer is full", LIMIT, () -> bytesRead.get() >= Limits.DRAIN_BYTES);
             }
@@ -43,20 +57,91 @@ class DrainedCommandTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aStallThatMayHaveCutOffTheOutputFailsTheStreamAfterItsLastByte(HiddenExit cause) {
+        lookupFails = cause == HiddenExit.FAILED_LOOKUP;
+        if (cause == HiddenExit.OTHER_PID_NAMESPACE) {
+            hideProcess();
+        }
+        try (var command = DrainedCommand.of(new WritingCommand(), _ -> isRunning())) {
+            stallOnceRead(Limits.DRAIN_BYTES);
+            outputBytes = 0;
+            var received = new AtomicInteger();
+
+            assertThatThrownBy(() -> readAll(command, received))
+                    .isInstanceOf(RuntimeFailure.class)
+                    .hasMessageContaining("may have dropped the end of its output");
+            assertThat(received).hasValue(bytesRead.get());
+        } finally {
+            lookup.complete(new ContainerCommand.MainProcess("c1", 42));
+        }
+    }
+
+    @Test
+    void aStallWhileTheProcessRunsIsHarmless() throws Exception {
+        lookup.complete(new ContainerCommand.MainProcess("c1", 42));
+        try (var command = DrainedCommand.of(new WritingCommand(), _ -> isRunning())) {
+            stallOnceRead(Limits.READ_AHEAD_BYTES);
+            outputBytes = 0;
+            var received = new AtomicInteger();
+
+            readAll(command, received);
+
+            assertThat(received).hasValue(bytesRead.get());
+        }
+    }
+
+    @Test
+    void aStallLongBeforeTheEndIsHarmlessEvenIfTheProcessIsHidden() throws Exception {
+        hideProcess();
+        outputBytes = 4 * Limits.DRAIN_BYTES;
+        try (var command = DrainedCommand.of(new WritingCommand(), _ -> isRunning())) {
+            stallOnceRead(Limits.DRAIN_BYTES);
+            var received = new AtomicInteger();
+
+            readAll(command, received);
+
+            assertThat(received).hasValue(outputBytes);
+        }
+    }
+
+    private void hideProcess() {
+        running = false;
+        lookup.complete(new ContainerCommand.MainProcess("c1", 42));
+    }
+
+    private void stallOnceRead(int bytes) {
+        Await.until("the buffer is full", LIMIT, () -> bytesRead.get() >= bytes);
+        Await.until("the engine would have closed the pipes", LIMIT, Deadline.after(ENGINE_GRACE)::hasExpired);
+    }
+
+    private static void readAll(ContainerCommand command, AtomicInteger received) throws RuntimeFailure {
+        for (var output = command.next(); output.isPresent(); output = command.next()) {
+            received.addAndGet(output.get().bytes().size());
+        }
+    }
+
     private boolean isRunning() {
         polls.incrementAndGet();
         return running;
     }
 
-    private final class EndlessCommand implements ContainerCommand {
+    private final class WritingCommand implements ContainerCommand {
         @Override
         public Optional<Output> next() {
+            if (bytesRead.get() >= outputBytes) {
+                return Optional.empty();
+            }
             bytesRead.addAndGet(CHUNK_BYTES);
             return Optional.of(new Output(false, Bytes.of(new byte[CHUNK_BYTES])));
         }
 
         @Override
-        public Optional<MainProcess> process() {
+        public Optional<MainProcess> process() throws RuntimeFailure {
+            if (lookupFails) {
+                throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the engine is overloaded");
+            }
             return Optional.of(lookup.join());
         }
 
