@@ -223,17 +223,20 @@ class VirtualIpRulesTest {
     @Test
     void aConnectionThatOneSideHasClosedIsRememberedForHours() throws IOException {
         firewall.apply(rules(address("10.5.0.2")));
-        hosts.run("client", """
-                perl -MIO::Socket::INET -e '
-                  $s = IO::Socket::INET->new("10.5.0.100:80") or die;
-                  syswrite $s, "stay"; sysread $s, $x, 9; shutdown $s, 1; kill "STOP", $$' &
-                """);
-        Await.until(
-                "the connection is half closed",
-                Duration.ofSeconds(20),
-                () -> hosts.read("h1", "conntrack -L -p tcp --orig-dst 10.5.0.100 --state CLOSE_WAIT 2>&1")
-                        .contains("CLOSE_WAIT"));
-        assertThat(hosts.read("h1", "conntrack -L -p tcp --orig-dst 10.5.0.100 --state CLOSE_WAIT 2>&1"))
-                .containsPattern("tcp +6 4[0-9]{4} CLOSE_WAIT");
+        try (var connection = hosts.talk("client", "tcp", "10.5.0.100", 80)) {
+            assertThat(connection.send("stay")).isEqualTo("one 10.5.0.4");
+
+            connection.send("shut");
+
+            Await.until(
+                    "the connection is half closed",
+                    Duration.ofSeconds(20),
+                    () -> halfClosedConnections().contains("CLOSE_WAIT"));
+            assertThat(halfClosedConnections()).containsPattern("tcp +6 4[0-9]{4} CLOSE_WAIT");
+        }
+    }
+
+    private static String halfClosedConnections() {
+        return hosts.read("h1", "conntrack -L -p tcp --orig-dst 10.5.0.100 --state CLOSE_WAIT 2>&1");
     }
 }
