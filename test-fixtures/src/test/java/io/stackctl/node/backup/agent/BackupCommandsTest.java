@@ -13,6 +13,7 @@ import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.process.KernelProcesses;
+import io.stackctl.node.agent.process.Processes;
 import io.stackctl.node.agent.volume.PinnedFile;
 import io.stackctl.node.agent.volume.ProjectSync;
 import io.stackctl.node.agent.volume.UsedVolumes;
@@ -48,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterAll;
@@ -499,6 +501,24 @@ docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
     @Test
     void aDumpIsCompleteEvenIfItsSpoolingStallsWhileTheCommandExits() throws Exception {
         var container = run("", "sleep 999");
+
+        var dump = dumpWithStalledSpooling(container, new KernelProcesses());
+
+        var saved = new ByteArrayOutputStream();
+        new Restic(repository).dump(dump.get().getSnapshot(), "/db.dump", saved);
+        assertThat(saved.size())
+                .isGreaterThanOrEqualTo(Integer.parseInt(shell("docker exec " + container + " cat /written")));
+    }
+
+    @Test
+    void aStalledDumpIsNotSavedIfItsExitCannotBeSeen() throws Exception {
+        var dump = dumpWithStalledSpooling(run("", "sleep 999"), new HiddenProcesses());
+
+        assertThatThrownBy(dump::get).hasMessageContaining("may have dropped the end of its output");
+        assertThat(new Restic(repository).snapshots(List.of())).isEmpty();
+    }
+
+    private Future<BackupResult> dumpWithStalledSpooling(String container, Processes processes) {
         var request = dumpRequest(container, """
                 dd if=/dev/zero bs=4096 2>/dev/null &
                 written() { sed -n "s/wchar: //p" /proc/$!/io; }
@@ -506,8 +526,7 @@ docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
                 kill $!; echo $before > /written
                 """);
         var progress = new ProgressMeter();
-        var dump = new FutureTask<>(
-                new Dump(runtime, volumes, new KernelProcesses(), new ReentrantLock(), progress, request)::run);
+        var dump = new FutureTask<>(new Dump(runtime, volumes, processes, new ReentrantLock(), progress, request)::run);
 
         // The spooling blocks on the meter, as it would on a slow disk.
         synchronized (progress) {
@@ -521,11 +540,7 @@ docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
                     LIMIT,
                     () -> shell("docker inspect -f {{.ExecIDs}} " + container).equals("[]"));
         }
-
-        var saved = new ByteArrayOutputStream();
-        new Restic(repository).dump(dump.get().getSnapshot(), "/db.dump", saved);
-        assertThat(saved.size())
-                .isGreaterThanOrEqualTo(Integer.parseInt(shell("docker exec " + container + " cat /written")));
+        return dump;
     }
 
     private void dump(String container, String script, Leader leader) throws Exception {
