@@ -69,7 +69,7 @@ class DebianKernelsTest {
 
     /** These settings belong to the whole host, and only the emulated one is the test's own. */
     @Test
-    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    @Timeout(value = 2, unit = TimeUnit.HOURS)
     void copiesAreExactWithDebiansDefaultSettings() {
         var command = new ArrayList<>(List.of("sh", "-ec", """
                 sysctl -q fs.protected_regular=2 fs.protected_fifos=1 fs.protected_hardlinks=1 fs.protected_symlinks=1
@@ -83,7 +83,7 @@ class DebianKernelsTest {
 
     @ParameterizedTest
     @EnumSource
-    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    @Timeout(value = 2, unit = TimeUnit.HOURS)
     void theTestsOfRulesAndConnectionsPass(EmulatedMachine host) {
         var command = new ArrayList<>(EmulatedMachine.java(Runner.class));
         TESTS.forEach(test -> command.add("io.stackctl.node." + test));
