@@ -52,6 +52,7 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -501,8 +502,10 @@ docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
     @Test
     void aDumpIsCompleteEvenIfItsSpoolingStallsWhileTheCommandExits() throws Exception {
         var container = run("", "sleep 999");
+        BooleanSupplier pipesAreClosed =
+                () -> shell("docker inspect -f {{.ExecIDs}} " + container).equals("[]");
 
-        var dump = dumpWithStalledSpooling(container, new KernelProcesses());
+        var dump = dumpWithStalledSpooling(container, new KernelProcesses(), pipesAreClosed);
 
         var saved = new ByteArrayOutputStream();
         new Restic(repository).dump(dump.get().getSnapshot(), "/db.dump", saved);
@@ -512,13 +515,15 @@ docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
 
     @Test
     void aStalledDumpIsNotSavedIfItsExitCannotBeSeen() throws Exception {
-        var dump = dumpWithStalledSpooling(run("", "sleep 999"), new HiddenProcesses());
+        var dump = dumpWithStalledSpooling(run("", "sleep 999"), new HiddenProcesses(), () -> true);
 
         assertThatThrownBy(dump::get).hasMessageContaining("may have dropped the end of its output");
         assertThat(new Restic(repository).snapshots(List.of())).isEmpty();
     }
 
-    private Future<BackupResult> dumpWithStalledSpooling(String container, Processes processes) {
+    /** The command exits once its output has been blocked for two seconds. */
+    private Future<BackupResult> dumpWithStalledSpooling(
+            String container, Processes processes, BooleanSupplier canResume) {
         var request = dumpRequest(container, """
                 dd if=/dev/zero bs=4096 2>/dev/null &
                 written() { sed -n "s/wchar: //p" /proc/$!/io; }
@@ -535,10 +540,7 @@ docker volume create bulk; cd bulk/_data; seq 20000 | xargs touch
                     "the command is exiting",
                     LIMIT,
                     () -> shell("docker diff " + container).contains("/written"));
-            Await.until(
-                    "the engine has closed the command's pipes",
-                    LIMIT,
-                    () -> shell("docker inspect -f {{.ExecIDs}} " + container).equals("[]"));
+            Await.until("the stall can end", LIMIT, canResume);
         }
         return dump;
     }
