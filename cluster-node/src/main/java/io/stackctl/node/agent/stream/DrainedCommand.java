@@ -3,9 +3,11 @@ package io.stackctl.node.agent.stream;
 import io.stackctl.node.docker.ContainerCommand;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.wire.retry.Deadline;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -16,26 +18,38 @@ import java.util.function.Predicate;
 public final class DrainedCommand implements ContainerCommand {
     private final ContainerCommand command;
     private final Predicate<MainProcess> isRunning;
+    private final LongSupplier nanoTime;
     private final Deque<Output> buffer = new ArrayDeque<>();
     private final RecentStall stall = new RecentStall();
     private volatile Optional<MainProcess> process = Optional.empty();
     private Optional<RuntimeFailure> failure = Optional.empty();
     private int bufferedBytes;
     private int capacity = Limits.READ_AHEAD_BYTES;
-    private boolean lookupStarted;
-    private volatile boolean lookupFinished;
+    private int lookups;
+    private volatile Lookup lookup = Lookup.PENDING;
     private Deadline nextPoll = Deadline.expired();
     private boolean exited;
     private boolean ended;
 
-    private DrainedCommand(ContainerCommand command, Predicate<MainProcess> isRunning) {
+    private enum Lookup {
+        PENDING,
+        FAILED,
+        FINISHED
+    }
+
+    private DrainedCommand(ContainerCommand command, Predicate<MainProcess> isRunning, LongSupplier nanoTime) {
         this.command = command;
         this.isRunning = isRunning;
+        this.nanoTime = nanoTime;
     }
 
     /** {@code isRunning} must not ask the engine, which does not respond during those two seconds. */
     public static ContainerCommand of(ContainerCommand command, Predicate<MainProcess> isRunning) {
-        var drained = new DrainedCommand(command, isRunning);
+        return of(command, isRunning, System::nanoTime);
+    }
+
+    static ContainerCommand of(ContainerCommand command, Predicate<MainProcess> isRunning, LongSupplier nanoTime) {
+        var drained = new DrainedCommand(command, isRunning, nanoTime);
         Thread.ofVirtual().name("command-output").start(drained::readAhead);
         return drained;
     }
@@ -46,7 +60,7 @@ public final class DrainedCommand implements ContainerCommand {
             while (output.isPresent() && put(output.get())) {
                 output = command.next();
             }
-            end(incompleteOutput());
+            end(mayBeIncomplete() ? Optional.of(incompleteOutput()) : Optional.empty());
         } catch (RuntimeFailure broken) {
             end(Optional.of(broken));
         } catch (InterruptedException _) {
@@ -54,14 +68,17 @@ public final class DrainedCommand implements ContainerCommand {
         }
     }
 
-    private synchronized Optional<RuntimeFailure> incompleteOutput() {
-        if (ended || !stall.mayHaveLostOutput()) {
-            return Optional.empty();
-        }
-        return Optional.of(new RuntimeFailure(
+    private synchronized boolean mayBeIncomplete() {
+        return !ended && stall.mayHaveLostOutput();
+    }
+
+    /** Includes the exit code, because a command that succeeded may not be safe to repeat. */
+    private RuntimeFailure incompleteOutput() throws RuntimeFailure, InterruptedException {
+        return new RuntimeFailure(
                 RuntimeFailure.Kind.BROKEN,
-                "the command has ended, but the engine may have dropped the end of its output, which was read too"
-                        + " slowly; use a faster destination, and give a daemon in a container --pid host"));
+                "the command exited with code " + command.exitCode()
+                        + ", but the engine may have dropped the end of its output, which was read too slowly; use a"
+                        + " faster destination, and give a daemon in a container --pid host");
     }
 
     private static RuntimeFailure interrupted() {
@@ -74,15 +91,14 @@ public final class DrainedCommand implements ContainerCommand {
         bufferedBytes += output.bytes().size();
         stall.addOutput(output.bytes().size());
         notifyAll();
-        if (bufferedBytes >= Limits.READ_AHEAD_BYTES && !lookupStarted) {
-            lookupStarted = true;
+        if (bufferedBytes >= Limits.READ_AHEAD_BYTES && lookups == 0) {
             nextPoll = Deadline.after(Limits.EXIT_POLL_INTERVAL);
-            Thread.ofVirtual().name("command-process").start(this::lookUpProcess);
+            startLookup();
         }
         while (!ended && bufferedBytes >= capacity) {
-            var pause = Deadline.after(Limits.EXIT_POLL_INTERVAL);
+            long pausedAt = nanoTime.getAsLong();
             wait(Limits.EXIT_POLL_INTERVAL.toMillis());
-            stall.addWait(pause.elapsed());
+            stall.addWait(Duration.ofNanos(nanoTime.getAsLong() - pausedAt));
             pollProcess();
         }
         if (capacity > Limits.READ_AHEAD_BYTES) {
@@ -96,7 +112,10 @@ public final class DrainedCommand implements ContainerCommand {
             return;
         }
         nextPoll = Deadline.after(Limits.EXIT_POLL_INTERVAL);
-        if (!lookupFinished) {
+        if (lookup == Lookup.FAILED && lookups < Limits.MAX_PROCESS_LOOKUPS) {
+            startLookup();
+        }
+        if (lookup != Lookup.FINISHED) {
             // The engine is either busy, or waiting for the output of a process that has exited.
             capacity = Limits.DRAIN_BYTES;
             return;
@@ -109,13 +128,20 @@ public final class DrainedCommand implements ContainerCommand {
         capacity = exited ? bufferedBytes + Limits.DRAIN_BYTES : Limits.READ_AHEAD_BYTES;
     }
 
+    private void startLookup() {
+        lookups++;
+        lookup = Lookup.PENDING;
+        Thread.ofVirtual().name("command-process").start(this::lookUpProcess);
+    }
+
     private void lookUpProcess() {
         try {
             process = command.process();
+            lookup = Lookup.FINISHED;
         } catch (RuntimeFailure _) {
-            // The process stays unknown. The stream itself reports the loss of the engine.
+            // The stream itself reports the loss of the engine.
+            lookup = Lookup.FAILED;
         }
-        lookupFinished = true;
     }
 
     private synchronized void end(Optional<RuntimeFailure> cause) {

@@ -13,6 +13,9 @@ final class Limits {
     /** How often a process with a full buffer is checked. It must be well below the engine's two seconds. */
     static final Duration EXIT_POLL_INTERVAL = Duration.ofMillis(250);
 
+    /** How often the engine is asked for the PID of a process, once per poll, before the process counts as hidden. */
+    static final int MAX_PROCESS_LOOKUPS = 40;
+
     /** How long output may be held back unless the process is known to run. The rest of the two seconds is for reading it. */
     static final Duration SAFE_STALL = Duration.ofMillis(1500);
 

@@ -7,11 +7,11 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.docker.ContainerCommand;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,15 +20,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The client stalls, and the process writes until the test ends its output. */
 class DrainedCommandTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final Duration ENGINE_GRACE = Duration.ofSeconds(2);
+    private static final long SECOND = Duration.ofSeconds(1).toNanos();
+    private static final int EXIT_CODE = 7;
     private static final int CHUNK_BYTES = 32 << 10;
 
     private final CompletableFuture<ContainerCommand.MainProcess> lookup = new CompletableFuture<>();
     private final AtomicInteger bytesRead = new AtomicInteger();
     private final AtomicInteger polls = new AtomicInteger();
+    private final AtomicInteger lookupsToFail = new AtomicInteger();
+    private final AtomicLong clock = new AtomicLong();
+    private volatile boolean stalling;
     private volatile boolean running = true;
     private volatile int outputBytes = Integer.MAX_VALUE;
-    private volatile boolean lookupFails;
 
     enum HiddenExit {
         FAILED_LOOKUP,
@@ -39,7 +42,7 @@ class DrainedCommandTest {
     @ParameterizedTest(name = "slow lookup: {0}")
     @ValueSource(booleans = {false, true})
     void thereIsRoomForTheEndOfTheOutputWhenTheProcessExits(boolean slowLookup) {
-        try (var _ = DrainedCommand.of(new WritingCommand(), _ -> isRunning())) {
+        try (var _ = start()) {
             if (slowLookup) {
                 Await.until("the buffer is full", LIMIT, () -> bytesRead.get() >= Limits.DRAIN_BYTES);
             }
@@ -60,28 +63,31 @@ class DrainedCommandTest {
     @ParameterizedTest
     @EnumSource
     void aStallThatMayHaveCutOffTheOutputFailsTheStreamAfterItsLastByte(HiddenExit cause) {
-        lookupFails = cause == HiddenExit.FAILED_LOOKUP;
+        lookupsToFail.set(cause == HiddenExit.FAILED_LOOKUP ? Integer.MAX_VALUE : 0);
         if (cause == HiddenExit.OTHER_PID_NAMESPACE) {
             hideProcess();
         }
-        try (var command = DrainedCommand.of(new WritingCommand(), _ -> isRunning())) {
+        try (var command = start()) {
             stallOnceRead(Limits.DRAIN_BYTES);
             outputBytes = 0;
             var received = new AtomicInteger();
 
             assertThatThrownBy(() -> readAll(command, received))
                     .isInstanceOf(RuntimeFailure.class)
-                    .hasMessageContaining("may have dropped the end of its output");
+                    .hasMessageContainingAll("exited with code " + EXIT_CODE, "may have dropped the end of its output");
             assertThat(received).hasValue(bytesRead.get());
         } finally {
             lookup.complete(new ContainerCommand.MainProcess("c1", 42));
         }
     }
 
-    @Test
-    void aStallWhileTheProcessRunsIsHarmless() throws Exception {
+    @ParameterizedTest(name = "failed lookups: {0}")
+    @ValueSource(ints = {0, 2})
+    void aStallWhileTheProcessRunsIsHarmless(int failedLookups) throws Exception {
+        lookupsToFail.set(failedLookups);
         lookup.complete(new ContainerCommand.MainProcess("c1", 42));
-        try (var command = DrainedCommand.of(new WritingCommand(), _ -> isRunning())) {
+        try (var command = start()) {
+            Await.until("the process is seen running", LIMIT, () -> polls.get() > 0);
             stallOnceRead(Limits.READ_AHEAD_BYTES);
             outputBytes = 0;
             var received = new AtomicInteger();
@@ -96,7 +102,7 @@ class DrainedCommandTest {
     void aStallLongBeforeTheEndIsHarmlessEvenIfTheProcessIsHidden() throws Exception {
         hideProcess();
         outputBytes = 4 * Limits.DRAIN_BYTES;
-        try (var command = DrainedCommand.of(new WritingCommand(), _ -> isRunning())) {
+        try (var command = start()) {
             stallOnceRead(Limits.DRAIN_BYTES);
             var received = new AtomicInteger();
 
@@ -106,6 +112,11 @@ class DrainedCommandTest {
         }
     }
 
+    /** The clock advances only during a stall, by a second for each reading. */
+    private ContainerCommand start() {
+        return DrainedCommand.of(new WritingCommand(), _ -> isRunning(), () -> clock.addAndGet(stalling ? SECOND : 0));
+    }
+
     private void hideProcess() {
         running = false;
         lookup.complete(new ContainerCommand.MainProcess("c1", 42));
@@ -113,7 +124,9 @@ class DrainedCommandTest {
 
     private void stallOnceRead(int bytes) {
         Await.until("the buffer is full", LIMIT, () -> bytesRead.get() >= bytes);
-        Await.until("the engine would have closed the pipes", LIMIT, Deadline.after(ENGINE_GRACE)::hasExpired);
+        stalling = true;
+        Await.until("the engine would have closed the pipes", LIMIT, () -> clock.get() >= 6 * SECOND);
+        stalling = false;
     }
 
     private static void readAll(ContainerCommand command, AtomicInteger received) throws RuntimeFailure {
@@ -139,7 +152,7 @@ class DrainedCommandTest {
 
         @Override
         public Optional<MainProcess> process() throws RuntimeFailure {
-            if (lookupFails) {
+            if (lookupsToFail.getAndDecrement() > 0) {
                 throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the engine is overloaded");
             }
             return Optional.of(lookup.join());
@@ -147,7 +160,7 @@ class DrainedCommandTest {
 
         @Override
         public int exitCode() {
-            return 0;
+            return EXIT_CODE;
         }
 
         @Override
