@@ -1,7 +1,7 @@
 package io.stackctl.template;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Finds the field references that every execution of a template evaluates. Executing it on sample data instead would
@@ -12,38 +12,41 @@ final class RequiredFields {
 
     /** Returns one pipeline for each reference, which only evaluates it. */
     static List<Node.Pipeline> of(List<Node> nodes) {
-        return nodes.stream().flatMap(RequiredFields::inNode).toList();
+        var references = new ArrayList<Node.Pipeline>();
+        for (var node : nodes) {
+            switch (node) {
+                case Node.Action action -> collect(action.pipeline(), references);
+                case Node.Conditional conditional ->
+                    collect(conditional.branches().getFirst().condition(), references);
+                case Node.Range range -> collect(range.over(), references);
+                case Node.Text _, Node.Break _, Node.Continue _ -> {}
+            }
+        }
+        return references;
     }
 
-    private static Stream<Node.Pipeline> inNode(Node node) {
-        return switch (node) {
-            case Node.Action action -> inPipeline(action.pipeline());
-            case Node.Conditional conditional ->
-                inPipeline(conditional.branches().getFirst().condition());
-            case Node.Range range -> inPipeline(range.over());
-            case Node.Text _, Node.Break _, Node.Continue _ -> Stream.empty();
-        };
+    /** Uses loops, because streams would take two dozen stack frames for each level of parentheses. */
+    private static void collect(Node.Pipeline pipeline, List<Node.Pipeline> references) {
+        for (var command : pipeline.commands()) {
+            for (var operand : evaluatedOperands(command)) {
+                switch (operand) {
+                    case Node.Operand.Dot _ -> references.add(withoutOutput(operand, pipeline.line()));
+                    case Node.Operand.Group group -> collect(group.pipeline(), references);
+                    case Node.Operand.Literal _, Node.Operand.Function _, Node.Operand.Variable _ -> {}
+                }
+            }
+        }
     }
 
-    private static Stream<Node.Pipeline> inPipeline(Node.Pipeline pipeline) {
-        return pipeline.commands().stream()
-                .flatMap(RequiredFields::evaluatedOperands)
-                .flatMap(operand -> inOperand(operand, pipeline.line()));
-    }
-
-    private static Stream<Node.Operand> evaluatedOperands(Node.Command command) {
-        boolean shortCircuits = command.operands().getFirst() instanceof Node.Operand.Function(var name)
+    private static List<Node.Operand> evaluatedOperands(Node.Command command) {
+        var operands = command.operands();
+        boolean shortCircuits = operands.getFirst() instanceof Node.Operand.Function(var name)
                 && (name.equals("and") || name.equals("or"));
-        return shortCircuits ? command.operands().stream().limit(2) : command.operands().stream();
+        return shortCircuits ? operands.subList(0, Math.min(2, operands.size())) : operands;
     }
 
-    private static Stream<Node.Pipeline> inOperand(Node.Operand operand, int line) {
-        return switch (operand) {
-            // The value is assigned to a variable, so that it produces no output.
-            case Node.Operand.Dot _ ->
-                Stream.of(new Node.Pipeline(line, List.of("_"), true, List.of(new Node.Command(List.of(operand)))));
-            case Node.Operand.Group group -> inPipeline(group.pipeline());
-            case Node.Operand.Literal _, Node.Operand.Function _, Node.Operand.Variable _ -> Stream.empty();
-        };
+    /** Assigns the value to a variable. */
+    private static Node.Pipeline withoutOutput(Node.Operand operand, int line) {
+        return new Node.Pipeline(line, List.of("_"), true, List.of(new Node.Command(List.of(operand))));
     }
 }

@@ -8,16 +8,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays the fuzzer's seeds and findings, and inputs that are too large for it to find. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TemplateFuzzTest {
+    /** Half of the daemon's stack, because the size of a frame depends on the JIT compiler. */
+    private static final int STACK_BYTES = 512 << 10;
+
     @ParameterizedTest
     @MethodSource("inputs")
     void anInputIsReadOrRejected(Path input) throws IOException {
@@ -76,8 +82,47 @@ class TemplateFuzzTest {
     @Test
     void theDeepestExpressionFitsTheStackOfTheDaemon() throws Exception {
         var text = "{{" + "(or ".repeat(99) + ".Node" + ")".repeat(99) + "}}";
-        var check = new FutureTask<>(() -> TemplateRules.checkContent(text, false));
-        Thread.ofPlatform().stackSize(256 << 10).start(check);
-        assertThat(check.get()).isEmpty();
+        assertThat(onSmallStack(() -> TemplateRules.checkContent(text, false))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "(%s)",
+                "(or %s)",
+                "(print %s)",
+                "(%s | print)",
+                "($.Label %s)",
+                "{{if 1}}%s{{end}}",
+                "{{if 0}}{{else}}%s{{end}}",
+                "{{with $}}%s{{end}}",
+                "{{range $.Labels}}%s{{end}}",
+                "{{range $.Args}}{{else}}%s{{end}}"
+            })
+    void everyKindOfNestingIsCheckedAndExecutedWithinTheStackOfTheDaemon(String level) throws Exception {
+        var text = level.startsWith("(") ? "{{" + nest(level, "$.Name") + "}}" : nest(level, "{{$.Name}}");
+        var data = TemplateFuzz.data(Map.of("key", "value"));
+
+        var output = onSmallStack(() -> {
+            var template = GoTemplate.parse(text);
+            template.requireFields(data);
+            return template.applyStrictly(data, 10_000);
+        });
+
+        assertThat(output).isEqualTo("web");
+    }
+
+    private static String nest(String level, String innermost) {
+        var text = innermost;
+        for (int i = 0; i < 99; i++) {
+            text = level.formatted(text);
+        }
+        return text;
+    }
+
+    private static <T> T onSmallStack(Callable<T> work) throws Exception {
+        var task = new FutureTask<>(work);
+        Thread.ofPlatform().stackSize(STACK_BYTES).start(task);
+        return task.get();
     }
 }

@@ -83,6 +83,14 @@ class SmokeTest {
     }
 
     @Test
+    void theDaemonAcceptsTheDeepestTemplate() throws IOException {
+        var text = "{{" + "(or ".repeat(99) + ".Node.ID" + ")".repeat(99) + "}}";
+        var file = Files.writeString(directory.resolve("deep.tmpl"), text);
+        first.good("config", "create", "--template-driver", "golang", "deep", file.toString());
+        assertThat(first.good("config", "ls")).contains("deep");
+    }
+
+    @Test
     void anUploadedImageRunsOnAnotherNode() {
         assertThat(databaseNode()).isNotEqualTo(first.name());
         assertThat(first.good("exec", "shop_db", "cat", "/version")).isEqualTo("7\n");
