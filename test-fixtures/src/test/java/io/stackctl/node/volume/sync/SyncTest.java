@@ -229,8 +229,11 @@ class SyncTest {
         awaitSettledFiles();
         sync("1", "");
         plant(stored("data", "1").resolve("rows"));
-        assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("file rows");
+        if (unchangedFilesAreSkipped()) {
+            assertThatThrownBy(() -> sync("2", "1")).hasMessageContaining("file rows");
+        }
         sync("2", "1");
+        assertThat(stored("data", "2").resolve("rows")).hasContent("one");
 
         write(source, "two");
         plantAtEndOfSection(
@@ -254,10 +257,7 @@ class SyncTest {
 
     @Test
     void unchangedFilesAreReadAgainOnlyIfThePreviousReleaseWroteThem() throws Exception {
-        Assumptions.assumeTrue(
-                Set.of("ext4", "xfs", "btrfs")
-                        .contains(Files.getFileStore(data(source)).type()),
-                "requires ext4, XFS or btrfs");
+        Assumptions.assumeTrue(unchangedFilesAreSkipped(), "requires ext4, XFS or btrfs");
         awaitSettledFiles();
         sync("1", "");
         Path rows = stored("data", "1").resolve("rows");
@@ -473,6 +473,12 @@ class SyncTest {
                 "the files have settled",
                 Duration.ofMinutes(1),
                 () -> Instant.now().isAfter(settled));
+    }
+
+    /** On other file systems, such as a tmpfs, rsync compares every file and so repairs a wrong seed at once. */
+    private boolean unchangedFilesAreSkipped() throws Exception {
+        return Set.of("ext4", "xfs", "btrfs")
+                .contains(Files.getFileStore(data(source)).type());
     }
 
     /** The first section has the stamps, and the second has rsync's output. */
