@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TemplateFuzzTest {
     /** Half of the daemon's stack, because the size of a frame depends on the JIT compiler. */
-    private static final int STACK_BYTES = 512 << 10;
+    private static final int EXECUTION_STACK_BYTES = 512 << 10;
 
     @ParameterizedTest
     @MethodSource("inputs")
@@ -82,7 +82,8 @@ class TemplateFuzzTest {
     @Test
     void theDeepestExpressionFitsTheStackOfTheDaemon() throws Exception {
         var text = "{{" + "(or ".repeat(99) + ".Node" + ")".repeat(99) + "}}";
-        assertThat(onSmallStack(() -> TemplateRules.checkContent(text, false))).isEmpty();
+        assertThat(onStackOf(256 << 10, () -> TemplateRules.checkContent(text, false)))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -103,7 +104,7 @@ class TemplateFuzzTest {
         var text = level.startsWith("(") ? "{{" + nest(level, "$.Name") + "}}" : nest(level, "{{$.Name}}");
         var data = TemplateFuzz.data(Map.of("key", "value"));
 
-        var output = onSmallStack(() -> {
+        var output = onStackOf(EXECUTION_STACK_BYTES, () -> {
             var template = GoTemplate.parse(text);
             template.requireFields(data);
             return template.applyStrictly(data, 10_000);
@@ -120,9 +121,9 @@ class TemplateFuzzTest {
         return text;
     }
 
-    private static <T> T onSmallStack(Callable<T> work) throws Exception {
+    private static <T> T onStackOf(int bytes, Callable<T> work) throws Exception {
         var task = new FutureTask<>(work);
-        Thread.ofPlatform().stackSize(STACK_BYTES).start(task);
+        Thread.ofPlatform().stackSize(bytes).start(task);
         return task.get();
     }
 }

@@ -18,9 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Replays the fuzzer's seeds and findings, and inputs that are too large for it to find. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SpecFuzzTest {
-    /** Half of the daemon's stack, because the size of a frame depends on the JIT compiler. */
-    private static final int STACK_BYTES = 512 << 10;
-
     @ParameterizedTest
     @MethodSource("inputs")
     void anInputIsReadOrRejected(Path input) throws IOException {
@@ -37,7 +34,7 @@ class SpecFuzzTest {
     void aDeeplyNestedFieldFitsTheStackOfTheDaemon() throws Exception {
         var json = JsonMapper.shared().readTree("{\"Deep\":" + "[".repeat(495) + "1" + "]".repeat(495) + "}");
         var warnings = new FutureTask<>(new RequestObject("ServiceSpec", json)::warnings);
-        Thread.ofPlatform().stackSize(STACK_BYTES).start(warnings);
+        Thread.ofPlatform().stackSize(256 << 10).start(warnings);
         assertThat(warnings.get()).containsExactly("ServiceSpec.Deep is not supported and was ignored");
     }
 
