@@ -76,7 +76,7 @@ class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11})
     void anEntryOfEachFormatIsStillRead(int format) throws Exception {
         var transaction = LogFormat.decode(Files.readAllBytes(entry(format)));
         assertThat(transaction.basedOn()).isEqualTo(new Revision(811));
@@ -87,7 +87,7 @@ class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11})
     void aSnapshotOfEachFormatIsStillReadAndHoldsWhatTheEntryPut(int format) throws Exception {
         var snapshot = SNAPSHOTS.read(snapshot(format));
         var transaction = LogFormat.decode(Files.readAllBytes(entry(format)));
