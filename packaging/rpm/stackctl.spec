@@ -57,6 +57,8 @@ fi
 %defattr(-,root,root,-)
 /usr/bin/*
 /usr/lib/stackctl
+/usr/lib/systemd/system/docker-.scope.d
+/usr/lib/systemd/system/stackd-containers.target
 /usr/lib/systemd/system/stackd.service
 /usr/share/bash-completion/completions/*
 /usr/share/doc/stackctl
