@@ -5,6 +5,7 @@ import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.supervision.HeapKeeper;
 import io.stackctl.node.supervision.LogFile;
+import io.stackctl.node.supervision.SystemState;
 import io.stackctl.wire.PastedSecrets;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ public final class Main {
                 (thread, failure) -> halt(log, "thread " + thread.getName() + " failed", failure));
         try {
             var daemon = NodeDaemon.start(config, fatal);
-            Runtime.getRuntime().addShutdownHook(new Thread(daemon::close, "shutdown"));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(daemon), "shutdown"));
             new HeapKeeper().start();
             daemon.monitoring().notifyReady(System.getenv());
         } catch (StoreException e) {
@@ -75,6 +76,14 @@ public final class Main {
         }
         // The daemon runs on its own threads until a signal terminates the process.
         new CountDownLatch(1).await();
+    }
+
+    private static void stop(NodeDaemon daemon) {
+        if (SystemState.isShuttingDown()) {
+            daemon.closeForHostShutdown();
+        } else {
+            daemon.close();
+        }
     }
 
     /** Exits immediately, without an orderly shutdown: after a fatal error the daemon must not write anything more. */

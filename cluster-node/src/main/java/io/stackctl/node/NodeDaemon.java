@@ -110,6 +110,21 @@ public final class NodeDaemon implements AutoCloseable {
         RemoteEngineApi.serve(config, manager, api);
     }
 
+    /** Hands over the node's work and closes, because the host is shutting down. {@link #close} alone stops no task. */
+    public void closeForHostShutdown() {
+        LOG.info("the host is shutting down");
+        try {
+            Optional<Membership> member = current.get();
+            if (member.isPresent()) {
+                member.get().handOverForShutdown(monitoring::extendStopTimeout);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            close();
+        }
+    }
+
     @Override
     public void close() {
         monitoring.close();

@@ -32,7 +32,7 @@ public enum Lag {
 
     static Lag of(SyncState sync) {
         return switch (sync) {
-            case IN_SYNC -> NONE;
+            case IN_SYNC, SHUTTING_DOWN -> NONE;
             case EXCLUDED -> BEHIND;
             case AWAITED -> AWAITED;
         };

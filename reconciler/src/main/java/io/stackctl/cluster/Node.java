@@ -127,7 +127,10 @@ public record Node(
 
         /** The status of a connected node. */
         public static NodeStatus ready(String address, SyncState sync) {
-            return new NodeStatus(State.READY, Lag.of(sync).message(), address, Optional.empty(), sync);
+            String message = sync == SyncState.SHUTTING_DOWN
+                    ? "its host is shutting down"
+                    : Lag.of(sync).message();
+            return new NodeStatus(State.READY, message, address, Optional.empty(), sync);
         }
     }
 
@@ -375,6 +378,7 @@ public record Node(
         return status.state() == State.READY
                 && availability == Availability.ACTIVE
                 && !isOutOfSync()
+                && !hasAnnouncedShutdown()
                 && !has(NodeCondition.Kind.DISK_FULL);
     }
 
@@ -383,9 +387,19 @@ public record Node(
         return status.sync() == SyncState.EXCLUDED;
     }
 
+    /** Whether the node's host is shutting down in an orderly way, or has done so and not returned yet. */
+    public boolean hasAnnouncedShutdown() {
+        return status.sync() == SyncState.SHUTTING_DOWN;
+    }
+
+    /** Whether the node is drained or its host is shutting down, so that its tasks and volumes move away as planned. */
+    public boolean isVacating() {
+        return availability == Availability.DRAIN || hasAnnouncedShutdown();
+    }
+
     /** Whether the node's current tasks can stay on it. */
     public boolean keepsTasks() {
-        return status.state() != State.DOWN && availability != Availability.DRAIN;
+        return status.state() != State.DOWN && !isVacating();
     }
 
     public Node with(NodeStatus other, Instant at) {

@@ -2,8 +2,9 @@ package io.stackctl.cluster;
 
 /**
  * The current state of a task. Agents report it, except that managers set NEW and ASSIGNED, and both can set ORPHANED:
- * the task was lost with its node, or was stopped because its node lost contact with the managers. A phase only
- * advances in the order declared here, so the greater of two reports is the newer.
+ * the task's host or engine went away, or its lease expired. The last phase is why the task ended, and only FAILED and
+ * REJECTED count against its program. A phase only advances in the order declared here, so the greater of two reports is
+ * the newer.
  */
 public enum Phase {
     NEW,

@@ -29,8 +29,15 @@ import java.util.Optional;
  * rolling update is no problem. The times come from the state, so a new leader reaches the same result.
  */
 final class ReplicaProblems {
-    /** A slot that does not serve. It is {@code starting} if nothing is known to be wrong with its next task. */
-    private record Outage(Instant since, boolean starting, String cause) {}
+    /**
+     * A slot that does not serve. It is {@code starting} if nothing is known to be wrong with its next task, and {@code lasting} if
+     * it gets no next task.
+     */
+    private record Outage(Instant since, boolean starting, boolean lasting, String cause) {
+        Outage(Instant since, boolean starting, String cause) {
+            this(since, starting, false, cause);
+        }
+    }
 
     private final ClusterState state;
     private final Instant now;
@@ -62,6 +69,12 @@ final class ReplicaProblems {
 
     /** A job has no replicas to keep up, but a run that no node accepts would wait unnoticed. */
     private void checkJob() {
+        for (Place place : Place.all(state.tasks().of(service.id()))) {
+            if (spec.schedule().isEmpty() && staysInterrupted(place)) {
+                wanted++;
+                outages.add(new Outage(place.newest().status().at(), false, true, describe(place.newest())));
+            }
+        }
         for (Task task : state.tasks().of(service.id())) {
             if (!task.alive() || !task.occupiesSlot()) {
                 continue;
@@ -106,8 +119,15 @@ final class ReplicaProblems {
         if (ServiceVerdict.ofTask(spec, current, now) instanceof ServiceVerdict.Idle) {
             addAvailable(true);
         } else {
-            outages.add(new Outage(unavailableSince(place, current), isStarting(current), describe(current)));
+            outages.add(new Outage(
+                    unavailableSince(place, current), isStarting(current), staysInterrupted(place), describe(current)));
         }
+    }
+
+    private static boolean staysInterrupted(Place place) {
+        return place.finalAttempt()
+                .filter(task -> task.phase() == Phase.ORPHANED)
+                .isPresent();
     }
 
     private void addAvailable(boolean isStable) {
@@ -141,6 +161,10 @@ final class ReplicaProblems {
     }
 
     private boolean isOverdue(Outage outage) {
+        if (outage.lasting()) {
+            return true;
+        }
+
         // After an outage, the replicas return one by one. That is no new problem.
         if (outage.starting() && available > 0 && stable == 0) {
             return false;

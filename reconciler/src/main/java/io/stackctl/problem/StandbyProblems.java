@@ -60,6 +60,19 @@ final class StandbyProblems {
         Optional<String> cause = PromotionRules.againstAutomatic(state, targets, group, now)
                 .or(() -> group.standby().failureOf(StandbyState.Step.PROMOTION).map(StandbyState.Failure::error));
 
+        if (group.policy().automatic() && cause.isEmpty() && group.awaitsReboot()) {
+            found.add(problem(
+                            group,
+                            Problem.Severity.WARNING,
+                            StandbyText.awaitsReboot(state, group),
+                            Remedy.run(
+                                    "wait for the node, or give up those writes and fail over now with",
+                                    "volume",
+                                    "promote",
+                                    group.name()))
+                    .withOccurrence(2));
+            return;
+        }
         if (!group.policy().automatic() || cause.isEmpty()) {
             found.addUnresolved(ProblemKind.STANDBY, group.name());
             return;

@@ -58,7 +58,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
     }
 
     private void reportFailedRun(Problems found) {
-        Optional<Task> last = newest(TaskProblems::exited);
+        Optional<Task> last = newest(task -> exited(task) || task.phase() == Phase.ORPHANED);
         if (last.isPresent() && last.get().phase() == Phase.COMPLETE) {
             return;
         }

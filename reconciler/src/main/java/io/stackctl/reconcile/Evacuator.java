@@ -113,7 +113,12 @@ final class Evacuator implements Stage {
                 gate.begin(place);
                 var notBefore = old.notBefore().isAfter(draft.now()) ? old.notBefore() : draft.now();
                 draft.put(TaskFactory.nextAttempt(
-                        draft, service, old, predecessor(draft, service, gate, old), notBefore, old.attempts()));
+                        draft,
+                        service,
+                        old,
+                        predecessor(draft, service, gate, old),
+                        notBefore,
+                        Retry.carriedOver(draft, place, old)));
             }
         } else if (staying.size() == 2) {
             if (mustCancel(draft, service, allowed, staying) || mustBeRecreated(draft, service, gate, staying)) {
@@ -136,7 +141,7 @@ final class Evacuator implements Stage {
     private static boolean awaitsSwitchover(TickDraft draft, Task task) {
         Optional<Node> node = task.node().flatMap(draft.state().nodes()::get);
         return node.isPresent()
-                && node.get().availability() == Node.Availability.DRAIN
+                && node.get().isVacating()
                 && !VolumeMount.isOneOff(draft.spec(task))
                 && StandbyRecords.mountsStandbyVolume(draft, draft.spec(task), task.slot());
     }

@@ -65,6 +65,7 @@ public final class NodeLag {
         var connected = state.nodes()
                 .values()
                 .filter(node -> node.status().state() == Node.State.READY
+                        && !node.hasAnnouncedShutdown()
                         && applied.apply(node.id()).isPresent())
                 .toList();
         boolean othersInSync =

@@ -20,6 +20,7 @@ public final class Reconciler {
             new VolumeTransfers(),
             new WriterHandover(),
             new Evacuator(),
+            new HostShutdowns(),
             new Restarter(),
             new Replicator(),
             new Updater(),

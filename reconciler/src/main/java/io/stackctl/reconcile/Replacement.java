@@ -108,7 +108,7 @@ final class Replacement {
         if (changes.size() == staying.size()) {
             var last = staying.getLast();
             changes.add(new Change.PutTask(TaskFactory.nextAttempt(
-                    draft, service, last, Optional.of(last.id()), draft.now(), last.attempts())));
+                    draft, service, last, Optional.of(last.id()), draft.now(), Retry.carriedOver(draft, place, last))));
         }
         draft.put(changes);
     }

@@ -100,8 +100,14 @@ final class Restarter implements Stage {
         // Use the service's current restart policy, not that of the task's spec: the policy is updated in place.
         var spec = draft.spec(service);
         if (ended.phase() == Phase.ORPHANED) {
-            return Retry.canReschedule(spec.restart(), ended) || standbyKeepsItRunning(draft, spec, ended)
-                    ? Optional.of(TaskFactory.nextAttempt(draft, service, ended, after, draft.now(), attempts))
+            return returnsAfterInterruption(draft, spec, ended)
+                    ? Optional.of(TaskFactory.nextAttempt(
+                            draft,
+                            service,
+                            ended,
+                            after,
+                            draft.now(),
+                            Retry.carriedOver(draft, place, ended).early(attempts.early())))
                     : Optional.empty();
         }
         return Retry.of(spec.restart(), spec.mode().job(), ended)
@@ -113,6 +119,11 @@ final class Restarter implements Stage {
                         retry.notBefore(),
                         BrokenSlots.attemptsAfter(place, ended, retry.attempts())
                                 .early(attempts.early())));
+    }
+
+    /** Whether a task that its host or engine interrupts gets a successor. */
+    static boolean returnsAfterInterruption(TickDraft draft, ServiceSpec spec, Task task) {
+        return Retry.canReschedule(spec.restart(), task) || standbyKeepsItRunning(draft, spec, task);
     }
 
     /** The lease that a standby adds must not stop a service for good, nor may the loss of its node or engine. */

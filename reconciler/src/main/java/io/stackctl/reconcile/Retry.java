@@ -3,11 +3,15 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.RestartRules;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,6 +54,39 @@ record Retry(Instant notBefore, Attempts attempts) {
      */
     static boolean canReschedule(Restart policy, Task task) {
         return policy.condition() != Restart.Condition.NONE || task.desired() == Desired.READY;
+    }
+
+    /**
+     * The restart counts for the successor of a task that did not end on its own. If its host interrupted a task that had
+     * recovered from earlier crashes, the successor does not have to prove that again.
+     */
+    static Attempts carriedOver(TickDraft draft, Place place, Task task) {
+        Attempts attempts = task.attempts();
+        if (attempts.consecutive() == 0 || !isInterrupted(draft, task) || !hadRecovered(draft, place, task)) {
+            return attempts;
+        }
+        return new Attempts(attempts.total(), 0, attempts.early(), attempts.recent());
+    }
+
+    private static boolean isInterrupted(TickDraft draft, Task task) {
+        return task.phase() == Phase.ORPHANED
+                || draft.isLost(task.node())
+                || task.node()
+                        .flatMap(draft.state().nodes()::get)
+                        .filter(Node::hasAnnouncedShutdown)
+                        .isPresent();
+    }
+
+    private static boolean hadRecovered(TickDraft draft, Place place, Task task) {
+        ServiceSpec spec = draft.spec(task);
+        Duration required =
+                SlotHealth.probation(spec, place, task).orElse(spec.update().monitor());
+        Instant lastSeen =
+                draft.isLost(task.node()) ? draft.lastContact(task.node().orElseThrow()) : draft.now();
+        return task.status()
+                .runningSince()
+                .filter(since -> !lastSeen.isBefore(since.plus(required)))
+                .isPresent();
     }
 
     private static boolean resetsBackoff(Status status) {

@@ -6,6 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.release.run.RunTemplates;
+import io.stackctl.standby.FinalCopies;
 import io.stackctl.standby.GroupMember;
 import io.stackctl.standby.Promotion;
 import io.stackctl.standby.PromotionRules;
@@ -71,11 +72,12 @@ final class StandbyPromotions implements Stage {
     private static void beginWhenDue(TickDraft draft, StandbyTargets targets, StandbyGroup group) {
         draft.requestAnotherSweep();
         var promotion = new Promotion(group.volumes());
-        Instant waitEnds =
-                failedSince(draft, promotion.from()).plus(group.policy().nodeWait());
+        Instant waitEnds = failedSince(draft, promotion.from()).plus(group.failoverWait());
         Instant due = Collections.max(List.of(waitEnds, group.retryAt(StandbyState.Step.PROMOTION)));
         if (draft.now().isBefore(due)) {
             draft.wakeAt(due);
+        } else if (FinalCopies.isAwaited(draft.state(), group, draft.now())) {
+            FinalCopies.deadline(group).ifPresent(draft::wakeAt);
         } else if (PromotionRules.againstAutomatic(draft.state(), targets, group, draft.now())
                         .isEmpty()
                 && haveLeasesExpired(draft, promotion.tasks(draft.state()))) {

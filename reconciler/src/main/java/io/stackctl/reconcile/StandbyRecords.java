@@ -2,6 +2,7 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
@@ -10,10 +11,15 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
+import io.stackctl.standby.FinalCopies;
+import io.stackctl.standby.NodeShutdown;
 import io.stackctl.standby.Promotion;
 import io.stackctl.standby.StandbyGroups;
 import io.stackctl.storage.SurvivingStandby;
 import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeUsers;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -72,9 +78,51 @@ final class StandbyRecords implements Stage {
         } else if (standby.sourceLostAt().isEmpty()) {
             standby = standby.withSourceLostAt(Optional.of(draft.now()));
         }
+        standby = standby.withHandover(writersStoppedAt(draft, volume, standby), expectsReboot(draft, volume, standby))
+                .withRedundantOn(standby.redundantOn().stream()
+                        .filter(old -> staysRedundant(draft, volume, new NodeId(old)))
+                        .toList());
         // Until a service runs on the volume again, the standby may be the only copy that is left.
         boolean kept = wanted || (standby.copy().isPresent() && !isInUse(draft, volume));
         return kept ? Optional.of(standby) : Optional.empty();
+    }
+
+    private static Optional<Instant> writersStoppedAt(TickDraft draft, LocalVolume volume, StandbyState standby) {
+        boolean sendsOnly = volume.nodes().stream().anyMatch(node -> FinalCopies.canSendOnly(draft.state(), node));
+        boolean wentDown =
+                standby.writersStoppedAt().isPresent() && standby.sourceLostAt().isPresent();
+        if (sendsOnly) {
+            // The end of a task does not cause a sweep.
+            draft.requestAnotherSweep();
+        }
+        if (!(sendsOnly || wentDown) || FinalCopies.mayBeInUse(draft.state(), volume)) {
+            return Optional.empty();
+        }
+        return standby.writersStoppedAt().or(() -> Optional.of(draft.now()));
+    }
+
+    private static boolean expectsReboot(TickDraft draft, LocalVolume volume, StandbyState standby) {
+        List<Node> sources = volume.nodes().stream()
+                .flatMap(id -> draft.state().nodes().get(id).stream())
+                .toList();
+        if (sources.stream().anyMatch(Node::hasAnnouncedShutdown)) {
+            return true;
+        }
+        if (standby.sourceLostAt().isEmpty() && NodeShutdown.endsQuorum(draft.state())) {
+            return true;
+        }
+        if (!standby.rebootExpected()) {
+            return false;
+        }
+        // A new session need not change the state.
+        draft.requestAnotherSweep();
+        return sources.stream().anyMatch(node -> !draft.isConnected(node.id()));
+    }
+
+    /** A global service may write its own data into an old copy. */
+    private static boolean staysRedundant(TickDraft draft, LocalVolume volume, NodeId node) {
+        return volume.copies().get(node) == LocalVolume.Copy.RETIRED
+                && !VolumeUsers.of(draft.state()).isGlobal(volume.name());
     }
 
     private static boolean isInUse(TickDraft draft, LocalVolume volume) {

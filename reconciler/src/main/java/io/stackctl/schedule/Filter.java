@@ -35,7 +35,10 @@ enum Filter {
             return switch (node.status().state()) {
                 case READY ->
                     switch (node.availability()) {
-                        case ACTIVE -> "out of sync: DNS and load balancer updates are not being applied";
+                        case ACTIVE ->
+                            node.hasAnnouncedShutdown()
+                                    ? "shutting down"
+                                    : "out of sync: DNS and load balancer updates are not being applied";
                         case PAUSE -> "paused and not accepting new tasks";
                         case DRAIN -> "drained";
                     };

@@ -61,6 +61,11 @@ public record DueFailovers(ClusterState state, List<StandbyGroup> groups) {
     }
 
     private WaitReason announce(StandbyGroup group) {
+        if (group.awaitsReboot()) {
+            return new WaitReason.Volume("volume " + group.name() + " " + StandbyText.awaitsReboot(state, group)
+                    + "; to fail over now and give up those writes, run `stackctl volume promote " + group.name()
+                    + "`");
+        }
         Stream<Duration> leases = group.members().stream()
                 .flatMap(member -> member.spec().pace().lease().stream())
                 .map(Lease::replacedAfter);
@@ -72,6 +77,9 @@ public record DueFailovers(ClusterState state, List<StandbyGroup> groups) {
                 + VolumeReasons.name(state, group.source().orElseThrow())
                 + ", which is down; no action is needed: its standby on node " + VolumeReasons.name(state, target)
                 + " takes over about " + delay.toSeconds()
-                + " s after the last contact, without the writes since the last copy");
+                + " s after the last contact, "
+                + (FinalCopies.hasEveryWrite(group.volumes())
+                        ? "with all writes"
+                        : "without the writes since the last copy"));
     }
 }

@@ -44,7 +44,8 @@ public final class PromotionRules {
             return Optional.of("its containers may still be running");
         }
         // A node that is down accepts no writes, so waiting for it does not make the loss larger.
-        Instant lostAt = group.standby().sourceLostAt().orElse(now);
+        Instant lostAt =
+                FinalCopies.stoppedAt(group).or(group.standby()::sourceLostAt).orElse(now);
         if (group.isStale(copy.get().dataAt(), lostAt)) {
             return Optional.of("its copy from " + StandbyText.time(copy.get().dataAt()) + " is older than max_age");
         }
@@ -83,6 +84,14 @@ public final class PromotionRules {
         boolean requiresLeases =
                 !force && group.map(found -> found.policy().lease()).orElse(true);
         Optional<String> risk = force ? Optional.empty() : risk(state, name, group, promotion);
+        if (risk.isEmpty()
+                && !force
+                && group.filter(found -> FinalCopies.isAwaited(state, found, now))
+                        .isPresent()) {
+            risk = Optional.of(
+                    "node " + VolumeReasons.name(state, promotion.from())
+                            + " sends the last changes once its containers have exited, so try again then, or start its engine");
+        }
         if (risk.isEmpty() && requiresLeases) {
             risk = promotion.unfencedWriter(state);
         }

@@ -2,7 +2,6 @@ package io.stackctl.standby;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
-import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Scheduler;
@@ -45,6 +44,6 @@ public final class StandbyCapacity {
 
     private static boolean hasFailedOrIsDrained(ClusterState state, NodeId node) {
         return PromotionRules.hasFailed(state, node)
-                || state.nodes().get(node).orElseThrow().availability() == Node.Availability.DRAIN;
+                || state.nodes().get(node).orElseThrow().isVacating();
     }
 }

@@ -5,7 +5,9 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.standby.StandbyPolicy;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +71,18 @@ public record StandbyGroup(
         boolean coversAll = volumes.stream()
                 .allMatch(volume -> volume.standby().flatMap(StandbyState::copy).equals(copy));
         return copy.filter(found -> coversAll && !found.outdated() && source().isPresent());
+    }
+
+    /** Whether a failover would lose writes that the volumes' node will probably bring back. */
+    public boolean awaitsReboot() {
+        return standby().rebootExpected() && !FinalCopies.hasEveryWrite(volumes);
+    }
+
+    /** How long the volumes' node must be out of contact before an automatic failover. */
+    public Duration failoverWait() {
+        return awaitsReboot()
+                ? Collections.max(List.of(policy.nodeWait(), NodeShutdown.REBOOT_TIMEOUT))
+                : policy.nodeWait();
     }
 
     public boolean isBusy() {

@@ -65,7 +65,7 @@ public final class StandbyGroups {
         return of(state).stream().filter(group -> !group.volumes().isEmpty()).toList();
     }
 
-    static Optional<StandbyGroup> containing(ClusterState state, String volume) {
+    public static Optional<StandbyGroup> containing(ClusterState state, String volume) {
         return located(state).stream()
                 .filter(group -> group.names().contains(volume))
                 .findFirst();

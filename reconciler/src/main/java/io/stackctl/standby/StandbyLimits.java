@@ -12,6 +12,9 @@ public final class StandbyLimits {
     /** How long a promotion may take, in addition to the leases that it waits for. */
     static final Duration PROMOTION_TIMEOUT = Duration.ofMinutes(10);
 
+    /** How long a failover waits for the last changes from a node that can still send them. */
+    static final Duration FINAL_COPY_TIMEOUT = Duration.ofMinutes(5);
+
     static final int MAX_ERROR_LENGTH = 400;
 
     static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(5);

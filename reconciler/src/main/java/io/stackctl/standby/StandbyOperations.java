@@ -3,6 +3,7 @@ package io.stackctl.standby;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.cluster.standby.StandbyState.Step;
@@ -17,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The state changes with which the leader begins {@link StandbyWork} and records its results. */
 public final class StandbyOperations {
@@ -165,6 +167,25 @@ public final class StandbyOperations {
         return new String(kept, 0, kept.length);
     }
 
+    /** After a switchover from a host that is shutting down, records that a later one may replace the old copy there. */
+    public static Outcome recordSwitchover(ClusterState state, StandbyWork.Switchover job) {
+        NodeId node = job.from();
+        if (state.nodes().get(node).filter(Node::hasAnnouncedShutdown).isEmpty()) {
+            return UNCHANGED;
+        }
+        List<LocalVolume> volumes = job.volumes().stream()
+                .flatMap(name -> state.volumes().get(name).stream())
+                .filter(volume ->
+                        volume.standby().isPresent() && volume.copies().get(node) == LocalVolume.Copy.RETIRED)
+                .toList();
+        return new Outcome.Accepted(edit(
+                volumes,
+                standby ->
+                        standby.withRedundantOn(Stream.concat(standby.redundantOn().stream(), Stream.of(node.value()))
+                                .distinct()
+                                .toList())));
+    }
+
     /** Begins {@code volume promote}. The reconciler then stops the tasks, and waits for their leases. */
     public static Outcome beginPromotion(
             ClusterState state, String volume, boolean force, String transfer, Instant now) {
@@ -185,7 +206,8 @@ public final class StandbyOperations {
                 promotion.from().value(),
                 promotion.to().value(),
                 promotion.copy().dataAt(),
-                now);
+                now,
+                FinalCopies.hasEveryWrite(promotion.volumes()));
         ClusterState after = state.with(changes);
         List<LocalVolume> moved = install.volumes().stream()
                 .map(name -> after.volumes().get(name).orElseThrow())

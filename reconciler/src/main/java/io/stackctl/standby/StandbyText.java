@@ -27,4 +27,11 @@ public final class StandbyText {
     static String cannotRun(ClusterState state, NodeId node) {
         return "node " + VolumeReasons.name(state, node) + " has the standby, but cannot run the services now";
     }
+
+    public static String awaitsReboot(ClusterState state, StandbyGroup group) {
+        return "waits up to " + group.failoverWait().toMinutes() + " minutes for node "
+                + VolumeReasons.name(state, group.source().orElseThrow())
+                + " to reboot, because its standby lacks the writes since "
+                + time(group.completeCopy().orElseThrow().dataAt());
+    }
 }

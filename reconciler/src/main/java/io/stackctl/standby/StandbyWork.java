@@ -29,15 +29,33 @@ public final class StandbyWork {
         var targets = new StandbyTargets(state);
         var jobs = new ArrayList<CopyJob>();
         for (StandbyGroup group : StandbyGroups.located(state)) {
-            if (!canRead(state, group) || now.isBefore(group.retryAt(StandbyState.Step.COPY))) {
+            boolean isFinal = needsFinalCopy(state, group);
+            if (!(isFinal || canRead(state, group)) || now.isBefore(group.retryAt(StandbyState.Step.COPY))) {
                 continue;
             }
             Optional<NodeId> target = targets.choose(group, now);
-            if (target.isPresent() && isDue(group, target.get(), now)) {
+            if (target.isPresent() && (isFinal || isDue(group, target.get(), now))) {
                 jobs.add(copyJob(group, target.get()));
             }
         }
         return jobs;
+    }
+
+    /** Whether the job is the final copy from a node whose engine is down. */
+    public static boolean copiesWithoutEngine(ClusterState state, CopyJob job) {
+        return !StandbyTargets.canCopy(state, job.from())
+                && StandbyGroups.containing(state, job.volumes().getFirst())
+                        .filter(group -> needsFinalCopy(state, group))
+                        .isPresent();
+    }
+
+    private static boolean needsFinalCopy(ClusterState state, StandbyGroup group) {
+        return !group.isBusy()
+                && group.source()
+                        .filter(node -> FinalCopies.canSendOnly(state, node))
+                        .isPresent()
+                && FinalCopies.stoppedAt(group).isPresent()
+                && !FinalCopies.hasEveryWrite(group.volumes());
     }
 
     static boolean canRead(ClusterState state, StandbyGroup group) {
@@ -75,13 +93,8 @@ public final class StandbyWork {
         List<StandbyGroup> groups = StandbyGroups.located(state);
         groups.stream().filter(StandbyGroup::isBusy).forEach(budget::begin);
         for (StandbyGroup group : groups) {
-            if (!canRead(state, group)
-                    || !isDrained(state, group)
-                    || now.isBefore(group.retryAt(StandbyState.Step.SWITCHOVER))) {
-                continue;
-            }
-            Optional<NodeId> target = group.completeCopy().map(copy -> new NodeId(copy.node()));
-            if (target.isPresent() && targets.isEligible(group, target.get()) && budget.admits(group)) {
+            Optional<NodeId> target = switchoverTarget(state, targets, group, now);
+            if (target.isPresent() && (NodeShutdown.isSourceShuttingDown(state, group) || budget.admits(group))) {
                 budget.begin(group);
                 due.add(new Switchover(group.names(), group.source().orElseThrow(), target.get()));
             }
@@ -89,9 +102,48 @@ public final class StandbyWork {
         return due;
     }
 
+    /** Empty if the group stays on its node, or cannot switch over now. */
+    static Optional<NodeId> switchoverTarget(
+            ClusterState state, StandbyTargets targets, StandbyGroup group, Instant now) {
+        if (!canRead(state, group)
+                || !isDrained(state, group)
+                || now.isBefore(group.retryAt(StandbyState.Step.SWITCHOVER))) {
+            return Optional.empty();
+        }
+        // A host that is shutting down has time for one attempt. The final copy then saves its writes.
+        if (NodeShutdown.isSourceShuttingDown(state, group)
+                && group.standby().failureOf(StandbyState.Step.SWITCHOVER).isPresent()) {
+            return Optional.empty();
+        }
+        return group.completeCopy()
+                .map(copy -> new NodeId(copy.node()))
+                .filter(node -> targets.isEligible(group, node));
+    }
+
+    public static SortedSet<String> volumesSwitchingFrom(ClusterState state, NodeId node, Instant now) {
+        var names = new TreeSet<String>();
+        dueSwitchovers(state, now).stream()
+                .filter(job -> job.from().equals(node))
+                .forEach(job -> names.addAll(job.volumes()));
+        return names;
+    }
+
+    /** The volumes whose old copy on the target has no data of its own. Unattended reboots would otherwise fill the disks with those. */
+    public static List<String> redundantOnTarget(ClusterState state, Switchover job) {
+        return job.volumes().stream()
+                .filter(name -> state.volumes()
+                        .get(name)
+                        .flatMap(LocalVolume::standby)
+                        .filter(standby ->
+                                standby.redundantOn().contains(job.to().value()))
+                        .isPresent())
+                .toList();
+    }
+
+    /** A host that is shutting down counts as drained. */
     static boolean isDrained(ClusterState state, StandbyGroup group) {
         Optional<Node> source = group.source().flatMap(state.nodes()::get);
-        return source.isPresent() && source.get().availability() == Node.Availability.DRAIN;
+        return source.isPresent() && source.get().isVacating();
     }
 
     /** The volumes whose standby data the node must keep, including partial copies that a retry continues. */

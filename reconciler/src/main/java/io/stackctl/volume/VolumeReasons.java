@@ -69,6 +69,9 @@ public final class VolumeReasons {
             return prefix + ", which is down; bring the node back, or " + restoreHint(state, volume, name)
                     + (VolumeRemedies.mayHaveRejoined(state, id) ? remedies.reclaimOrForget() : remedies.forget());
         }
+        if (node.hasAnnouncedShutdown()) {
+            return prefix + ", which is shutting down";
+        }
         return switch (node.availability()) {
             case ACTIVE -> prefix + " (" + rejection + "); " + remedies.move();
             case PAUSE -> prefix + ", which is paused; " + activateHint(state, id) + remedies.move();

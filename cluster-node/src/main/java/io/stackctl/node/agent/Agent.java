@@ -11,6 +11,7 @@ import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.probe.ConnectivityProber;
 import io.stackctl.node.agent.probe.HostProber;
 import io.stackctl.node.agent.probe.PendingProbeResults;
+import io.stackctl.node.agent.task.HostState;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.dataplane.DataPlane;
@@ -72,6 +73,7 @@ public final class Agent implements AutoCloseable {
     private volatile Revision applied = Revision.ZERO;
     private volatile Optional<Node.Description> description = Optional.empty();
     private volatile boolean closed;
+    private volatile boolean hostShutdown;
     private volatile Runnable onRemoved = () -> {};
 
     /**
@@ -295,11 +297,15 @@ public final class Agent implements AutoCloseable {
                     settings.address(),
                     description(),
                     applied.compareTo(savedRevision) > 0 ? applied : savedRevision,
-                    resumable);
+                    resumable,
+                    hostShutdown);
             current = Optional.of(session);
             // Also send anything that changed since the Hello message.
             session.revisionApplied(applied);
             session.setDescription(description());
+            if (hostShutdown) {
+                session.announceHostShutdown();
+            }
             session.run(backoff::reset);
             return "the manager closed the session";
         } catch (LinkBroken broken) {
@@ -326,10 +332,31 @@ public final class Agent implements AutoCloseable {
         return Duration.ofNanos(ThreadLocalRandom.current().nextLong(pause.toNanos() / 2, pause.toNanos() + 1));
     }
 
-    /** Tells the manager that the daemon is stopping temporarily and that its containers keep running. */
+    /** Starts no more containers, and returns the rest of the procedure for a host that shuts down. */
+    public HostShutdown beginHostShutdown() {
+        return beginHostShutdown(HostShutdown.Timeouts.DEFAULT);
+    }
+
+    HostShutdown beginHostShutdown(HostShutdown.Timeouts timeouts) {
+        worker.setHostState(HostState.SHUTTING_DOWN);
+        return new HostShutdown(worker, this::announceHostShutdown, this::handover, timeouts);
+    }
+
+    private void announceHostShutdown() {
+        hostShutdown = true;
+        current.ifPresent(AgentSession::announceHostShutdown);
+    }
+
+    private HostShutdown.Handover handover() {
+        return current.map(AgentSession::handover).orElse(HostShutdown.Handover.UNCONFIRMED);
+    }
+
+    /** Tells the manager that the node is down from now on, or else that only its daemon is stopping temporarily. */
     @Override
     public void close() {
-        stop(Limits.ANNOUNCED_SHUTDOWN_GRACE);
+        boolean powersOff =
+                hostShutdown && handover() != HostShutdown.Handover.UNCONFIRMED && !worker.hasStartedTasks();
+        stop(powersOff ? Duration.ZERO : Limits.ANNOUNCED_SHUTDOWN_GRACE);
     }
 
     /** Tells the manager that the node is leaving the cluster. */

@@ -34,6 +34,7 @@ import io.stackctl.wire.proto.Goodbye;
 import io.stackctl.wire.proto.Heartbeat;
 import io.stackctl.wire.proto.Hello;
 import io.stackctl.wire.proto.ManagerMessage;
+import io.stackctl.wire.proto.MembershipUpdate;
 import io.stackctl.wire.proto.Reports;
 import io.stackctl.wire.proto.ResumePoint;
 import io.stackctl.wire.proto.Welcome;
@@ -72,6 +73,8 @@ final class AgentSession {
     private Optional<Node.Description> description = Optional.empty();
     private Optional<Duration> goodbye = Optional.empty();
     private Optional<String> certifiedRoot = Optional.empty();
+    private boolean mustAnnounceShutdown;
+    private volatile HostShutdown.Handover handover = HostShutdown.Handover.UNCONFIRMED;
     private Optional<NodePicture> nodeState = Optional.empty();
     private Revision sentRevision = Revision.ZERO;
     private Optional<Node.Description> sentDescription = Optional.empty();
@@ -130,7 +133,8 @@ final class AgentSession {
             String address,
             Node.Description node,
             Revision revision,
-            Optional<ResumableState> previous)
+            Optional<ResumableState> previous,
+            boolean hostShutdown)
             throws LinkBroken, InterruptedException {
         resumable = previous;
         sentDescription = Optional.of(node);
@@ -146,6 +150,7 @@ final class AgentSession {
                         .setTakesPieces(true)
                         .setTakesCommands(true)
                         .setAcceptsHostQueries(true)
+                        .setHostShutdown(hostShutdown)
                         .setResumePoint(previous.map(ResumableState::point).orElse(ResumePoint.getDefaultInstance())))
                 .build());
     }
@@ -168,6 +173,22 @@ final class AgentSession {
     synchronized void reportCertified(String root) {
         certifiedRoot = Optional.of(root);
         wakeUp.raise();
+    }
+
+    synchronized void announceHostShutdown() {
+        mustAnnounceShutdown = true;
+        wakeUp.raise();
+    }
+
+    HostShutdown.Handover handover() {
+        return handover;
+    }
+
+    private static HostShutdown.Handover handoverOf(MembershipUpdate update) {
+        if (!update.hasMayPowerOff()) {
+            return HostShutdown.Handover.UNCONFIRMED;
+        }
+        return update.getMayPowerOff() ? HostShutdown.Handover.COMPLETE : HostShutdown.Handover.IN_PROGRESS;
     }
 
     /** Wakes the sender thread. */
@@ -257,6 +278,7 @@ final class AgentSession {
                 worker.limitDiskUse(
                         message.getMembership().getRotatesLogs(),
                         message.getMembership().getCleansImages());
+                handover = handoverOf(message.getMembership());
                 session.membershipReceived(message.getMembership());
             }
             case WELCOME, KIND_NOT_SET -> throw new LinkBroken("the manager sent an unexpected message");
@@ -392,6 +414,10 @@ final class AgentSession {
         var message = AgentMessage.newBuilder();
         if (worker.hasLeasedTasks() && isHeartbeatDue()) {
             return Optional.of(message.setHeartbeat(nextHeartbeat()).build());
+        }
+        if (mustAnnounceShutdown && Feature.HOST_SHUTDOWNS.existsIn(maxLogFormat)) {
+            mustAnnounceShutdown = false;
+            return Optional.of(message.setHostShutdown(true).build());
         }
         if (nextResend.hasExpired()) {
             reporter.requeue(reportSequence);

@@ -249,6 +249,9 @@ final class DesiredStateApplier implements AutoCloseable {
         boolean ran = thread.isAlive();
         Threads.interruptAndJoin(List.of(thread), Limits.CLOSE_TIMEOUT);
         if (ran && !thread.isAlive()) {
+            // The next daemon cannot always tell from a container why its task ended.
+            nextSave = Deadline.expired();
+            savedState.ifPresent(this::save);
             disk.tryToCompact();
         }
     }

@@ -12,6 +12,7 @@ import io.stackctl.node.agent.process.Processes;
 import io.stackctl.node.agent.stream.RunStream;
 import io.stackctl.node.agent.task.Contents;
 import io.stackctl.node.agent.task.EngineWatch;
+import io.stackctl.node.agent.task.HostState;
 import io.stackctl.node.agent.task.Inbox.Instructions;
 import io.stackctl.node.agent.task.LocalRoutingTracker;
 import io.stackctl.node.agent.task.NamespaceOwners;
@@ -45,7 +46,9 @@ import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -80,6 +83,7 @@ public final class Worker implements AutoCloseable {
     private volatile boolean hasLeasedTasks;
 
     private volatile boolean cleansImages;
+    private HostState hostState = HostState.UP;
     private boolean started;
     private boolean closed;
 
@@ -345,6 +349,7 @@ public final class Worker implements AutoCloseable {
                 recorded,
                 unknownTasksAreNew,
                 () -> runnerFinished(key));
+        runner.setHostState(hostState);
         var thread = Thread.ofVirtual().name("task-" + key.task()).unstarted(runner);
         runners.put(key, new RunnerThread(runner, thread));
         byTask.put(key.task().value(), key);
@@ -436,6 +441,25 @@ public final class Worker implements AutoCloseable {
 
     /** A task and the current or future name of its container. */
     record NamedContainer(TaskKey task, String name) {}
+
+    synchronized void setHostState(HostState next) {
+        hostState = next;
+        runners().forEach(runner -> runner.setHostState(next));
+    }
+
+    /** Whether any task's container may be running. */
+    boolean hasStartedTasks() {
+        return runners().stream().anyMatch(TaskRunner::mayBeRunning);
+    }
+
+    Duration longestStopGrace() {
+        return runners().stream()
+                .filter(TaskRunner::mayBeRunning)
+                .map(runner ->
+                        runner.instructions().assignment().spec().container().stopGrace())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
 
     /** Whether the engine is reachable. */
     public boolean engineResponds() {

@@ -132,6 +132,20 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Sets whether to limit the logs of new containers for which neither their spec nor the engine configures logging. */
     default void rotateLogs(boolean rotate) {}
 
+    /**
+     * Whether a container that has exited or is gone was ended by a restart of the host or the engine. Fails while the engine is stopping.
+     *
+     * @param sinceAlive how long ago it had not exited yet; if empty, its start time is used
+     */
+    default boolean wasInterrupted(String container, Optional<Duration> sinceAlive) throws RuntimeFailure {
+        return false;
+    }
+
+    /** Whether the engine's recent events show that a client told the container to terminate. */
+    default boolean wasTerminated(String container) throws RuntimeFailure {
+        return false;
+    }
+
     /** Starts a container unless it is already running. */
     void start(String container) throws RuntimeFailure;
 

@@ -9,6 +9,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.agent.Agent;
+import io.stackctl.node.agent.HostShutdown;
 import io.stackctl.node.agent.LocalState;
 import io.stackctl.node.agent.Worker;
 import io.stackctl.node.agent.condition.DiskCheck;
@@ -72,6 +73,7 @@ import io.stackctl.wire.proto.RecoverClusterReply;
 import io.stackctl.wire.proto.RestoreClusterReply;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +82,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -439,6 +442,17 @@ public final class Membership implements AutoCloseable {
         manager.ifPresent(role -> ManagerStatus.add(reply, role.state()));
         problem().or(lostAddress::problem).ifPresent(reply::setProblem);
         EngineStatus.add(reply, runtime);
+    }
+
+    /** Hands over the node's leadership, tasks and volumes. {@code onLimit} first receives the longest that this can take. */
+    public void handOverForShutdown(Consumer<Duration> onLimit) throws InterruptedException {
+        HostShutdown shutdown = agent.beginHostShutdown();
+        onLimit.accept(shutdown.limit());
+        // A later leader change would abort the switchover of this node's volumes.
+        if (manager.isPresent()) {
+            manager.get().control().stepDownForShutdown();
+        }
+        shutdown.run();
     }
 
     /** Stops the node's tasks gracefully, then closes. {@link Departures} removes whatever is left. */

@@ -4,6 +4,7 @@ import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.metrics.MetricsServer;
 import io.stackctl.node.metrics.MetricsSource;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -32,6 +33,11 @@ public final class DaemonMonitoring implements AutoCloseable {
      */
     public void notifyReady(Map<String, String> environment) {
         supervisor = SystemdNotifier.start(environment, loops, daemon::alive);
+    }
+
+    /** Asks the supervisor to wait that much longer than usual for the daemon to exit. */
+    public void extendStopTimeout(Duration extra) {
+        supervisor.ifPresent(systemd -> systemd.extendStopTimeout(extra));
     }
 
     public MetricsSource metricsSource() {

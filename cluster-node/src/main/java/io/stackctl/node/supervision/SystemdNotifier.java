@@ -25,6 +25,10 @@ import org.slf4j.LoggerFactory;
 final class SystemdNotifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SystemdNotifier.class);
     private static final Duration FINAL_MESSAGE_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The unit's {@code TimeoutStopSec}. */
+    private static final Duration USUAL_STOP_TIMEOUT = Duration.ofSeconds(30);
+
     private static final String SOCKET = "NOTIFY_SOCKET";
     private static final String WATCHDOG_MICROSECONDS = "WATCHDOG_USEC";
     private static final String WATCHDOG_PROCESS = "WATCHDOG_PID";
@@ -95,6 +99,10 @@ final class SystemdNotifier implements AutoCloseable {
         } catch (InterruptedException _) {
             // The daemon is stopping.
         }
+    }
+
+    void extendStopTimeout(Duration extra) {
+        var _ = send("EXTEND_TIMEOUT_USEC=" + TimeUnit.MICROSECONDS.convert(USUAL_STOP_TIMEOUT.plus(extra)));
     }
 
     private ChannelFuture send(String message) {

@@ -336,6 +336,10 @@ public final class ControlPlane implements AutoCloseable {
         return loop.isLeader();
     }
 
+    public void stepDownForShutdown() throws InterruptedException {
+        voters.stepDownForShutdown(publisher.state());
+    }
+
     public ManagerMetricsSnapshot metrics() {
         var quorum = peers.quorum().get();
         var state = publisher.state();

@@ -51,7 +51,10 @@ public enum Feature {
     REPOSITORY_DAMAGE(9),
     EXTENDED_WEBHOOK_TYPES(9),
     EXACT_VOLUME_SYNC(10),
-    VOLUME_PRESENCE_CHECKS(10);
+    VOLUME_PRESENCE_CHECKS(10),
+
+    /** Includes the final copy from a node whose engine is down. */
+    HOST_SHUTDOWNS(11);
 
     private final int format;
 

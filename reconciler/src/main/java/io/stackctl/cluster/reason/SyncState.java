@@ -8,5 +8,7 @@ public enum SyncState {
     EXCLUDED,
 
     /** Out of sync, like every other active node. Deploys wait for it. */
-    AWAITED
+    AWAITED,
+    /** Its host is shutting down, so it will apply no more updates soon. A node that then goes down keeps this value until it returns. */
+    SHUTTING_DOWN
 }

@@ -1,12 +1,16 @@
 package io.stackctl.cluster.standby;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * What the cluster knows about a volume's standby. Nodes are given by their IDs.
  *
  * @param sourceLostAt when the volume's node was marked down or removed; empty while it is up
+ * @param writersStoppedAt since when no task has used the volume, while its node cannot run any
+ * @param rebootExpected whether the volume's node is shutting down in an orderly way, or may have done so
+ * @param redundantOn the nodes whose old copy was handed over completely when their host shut down
  */
 public record StandbyState(
         Optional<Copy> copy,
@@ -14,9 +18,24 @@ public record StandbyState(
         Optional<Failure> failure,
         Optional<Promotion> promotion,
         Optional<Failover> lastFailover,
-        Optional<Instant> sourceLostAt) {
+        Optional<Instant> sourceLostAt,
+        Optional<Instant> writersStoppedAt,
+        boolean rebootExpected,
+        List<String> redundantOn) {
     public static final StandbyState EMPTY = new StandbyState(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            List.of());
+
+    public StandbyState {
+        redundantOn = List.copyOf(redundantOn);
+    }
 
     /**
      * The newest complete copy.
@@ -48,31 +67,94 @@ public record StandbyState(
      */
     public record Promotion(boolean automatic, boolean requiresLeases, boolean fenced) {}
 
-    /** A completed promotion. */
-    public record Failover(String from, String to, Instant dataAt, Instant at) {}
+    /** A completed promotion. It is {@code lossless} if the copy was made after the last write. */
+    public record Failover(String from, String to, Instant dataAt, Instant at, boolean lossless) {}
 
     public StandbyState withCopy(Optional<Copy> other) {
-        return new StandbyState(other, attempt, failure, promotion, lastFailover, sourceLostAt);
+        return new StandbyState(
+                other,
+                attempt,
+                failure,
+                promotion,
+                lastFailover,
+                sourceLostAt,
+                writersStoppedAt,
+                rebootExpected,
+                redundantOn);
     }
 
     public StandbyState withAttempt(Optional<Attempt> other) {
-        return new StandbyState(copy, other, failure, promotion, lastFailover, sourceLostAt);
+        return new StandbyState(
+                copy,
+                other,
+                failure,
+                promotion,
+                lastFailover,
+                sourceLostAt,
+                writersStoppedAt,
+                rebootExpected,
+                redundantOn);
     }
 
     public StandbyState withFailure(Optional<Failure> other) {
-        return new StandbyState(copy, attempt, other, promotion, lastFailover, sourceLostAt);
+        return new StandbyState(
+                copy,
+                attempt,
+                other,
+                promotion,
+                lastFailover,
+                sourceLostAt,
+                writersStoppedAt,
+                rebootExpected,
+                redundantOn);
     }
 
     public StandbyState withPromotion(Optional<Promotion> other) {
-        return new StandbyState(copy, attempt, failure, other, lastFailover, sourceLostAt);
+        return new StandbyState(
+                copy,
+                attempt,
+                failure,
+                other,
+                lastFailover,
+                sourceLostAt,
+                writersStoppedAt,
+                rebootExpected,
+                redundantOn);
     }
 
     public StandbyState withFailover(Failover other) {
-        return new StandbyState(copy, attempt, failure, promotion, Optional.of(other), sourceLostAt);
+        return new StandbyState(
+                copy,
+                attempt,
+                failure,
+                promotion,
+                Optional.of(other),
+                sourceLostAt,
+                writersStoppedAt,
+                rebootExpected,
+                redundantOn);
     }
 
     public StandbyState withSourceLostAt(Optional<Instant> other) {
-        return new StandbyState(copy, attempt, failure, promotion, lastFailover, other);
+        return new StandbyState(
+                copy, attempt, failure, promotion, lastFailover, other, writersStoppedAt, rebootExpected, redundantOn);
+    }
+
+    public StandbyState withHandover(Optional<Instant> stoppedAt, boolean reboots) {
+        return new StandbyState(
+                copy, attempt, failure, promotion, lastFailover, sourceLostAt, stoppedAt, reboots, redundantOn);
+    }
+
+    public StandbyState withRedundantOn(List<String> other) {
+        return new StandbyState(
+                copy, attempt, failure, promotion, lastFailover, sourceLostAt, writersStoppedAt, rebootExpected, other);
+    }
+
+    /** Whether the copy was begun after the volume's writers had stopped. */
+    public boolean hasEveryWrite() {
+        return copy.isPresent()
+                && !copy.get().outdated()
+                && writersStoppedAt.filter(copy.get().dataAt()::isAfter).isPresent();
     }
 
     public Optional<Failure> failureOf(Step step) {
@@ -94,6 +176,14 @@ public record StandbyState(
                 ? Optional.empty()
                 : copy.map(old -> new Copy(old.id(), old.node(), old.dataAt(), true));
         return new StandbyState(
-                kept, Optional.empty(), Optional.empty(), Optional.empty(), lastFailover, Optional.empty());
+                kept,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                lastFailover,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                redundantOn.stream().filter(other -> !other.equals(node)).toList());
     }
 }

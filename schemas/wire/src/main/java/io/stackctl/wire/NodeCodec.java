@@ -100,11 +100,13 @@ public final class NodeCodec {
     }
 
     private static NodeStatusMessage.Builder status(Node.NodeStatus status) {
+        boolean hostShutdown = status.sync() == SyncState.SHUTTING_DOWN;
         var message = NodeStatusMessage.newBuilder()
                 .setState(STATE.toMessage(status.state()))
                 .setMessage(status.message())
                 .setAddress(status.address())
-                .setSync(SYNC.toMessage(status.sync()));
+                .setHostShutdown(hostShutdown)
+                .setSync(SYNC.toMessage(hostShutdown ? SyncState.IN_SYNC : status.sync()));
         status.backBy().ifPresent(when -> message.setBackBy(Scalars.toMessage(when)));
         return message;
     }
@@ -115,7 +117,14 @@ public final class NodeCodec {
                 message.getMessage(),
                 message.getAddress(),
                 Decoding.when(message.hasBackBy(), message.getBackBy(), Scalars::fromMessage),
-                message.hasSync() ? SYNC.fromMessage(message.getSync()) : LegacyText.syncState(message.getMessage()));
+                sync(message));
+    }
+
+    private static SyncState sync(NodeStatusMessage message) throws DecodeException {
+        if (message.getHostShutdown()) {
+            return SyncState.SHUTTING_DOWN;
+        }
+        return message.hasSync() ? SYNC.fromMessage(message.getSync()) : LegacyText.syncState(message.getMessage());
     }
 
     public static NodeDescriptionMessage toMessage(Node.Description description) {

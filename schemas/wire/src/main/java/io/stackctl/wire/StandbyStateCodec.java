@@ -45,10 +45,14 @@ final class StandbyStateCodec {
                 .ifPresent(failover -> message.setLastFailover(StoredStandbyFailoverMessage.newBuilder()
                         .setFrom(failover.from())
                         .setTo(failover.to())
+                        .setLossless(failover.lossless())
                         .setDataAt(Scalars.toMessage(failover.dataAt()))
                         .setAt(Scalars.toMessage(failover.at()))));
         standby.sourceLostAt().map(Scalars::toMessage).ifPresent(message::setSourceLostAt);
-        return message.build();
+        standby.writersStoppedAt().map(Scalars::toMessage).ifPresent(message::setWritersStoppedAt);
+        return message.setRebootExpected(standby.rebootExpected())
+                .addAllRedundantOn(standby.redundantOn())
+                .build();
     }
 
     static StandbyState read(StandbyStateMessage message) throws DecodeException {
@@ -58,7 +62,10 @@ final class StandbyStateCodec {
                 Decoding.when(message.hasFailure(), message.getFailure(), StandbyStateCodec::failure),
                 Decoding.when(message.hasPromotion(), message.getPromotion(), StandbyStateCodec::promotion),
                 Decoding.when(message.hasLastFailover(), message.getLastFailover(), StandbyStateCodec::failover),
-                Decoding.when(message.hasSourceLostAt(), message.getSourceLostAt(), Scalars::fromMessage));
+                Decoding.when(message.hasSourceLostAt(), message.getSourceLostAt(), Scalars::fromMessage),
+                Decoding.when(message.hasWritersStoppedAt(), message.getWritersStoppedAt(), Scalars::fromMessage),
+                message.getRebootExpected(),
+                message.getRedundantOnList());
     }
 
     private static StandbyState.Copy copy(StoredStandbyCopyMessage message) throws DecodeException {
@@ -89,6 +96,7 @@ final class StandbyStateCodec {
                 message.getFrom(),
                 message.getTo(),
                 Scalars.fromMessage(message.getDataAt()),
-                Scalars.fromMessage(message.getAt()));
+                Scalars.fromMessage(message.getAt()),
+                message.getLossless());
     }
 }

@@ -38,6 +38,9 @@ public final class Agent {
     boolean connected = true;
     /** Whether the daemon is running. */
     boolean daemon = true;
+    /** From the start of an orderly shutdown until the host is back. */
+    boolean shuttingDown;
+
     /** Incremented on each disconnect. Messages sent in an earlier session are dropped. */
     int session;
 
@@ -166,7 +169,7 @@ public final class Agent {
         if (container.phase != Phase.READY || container.starting || !engine.responses || !lease.allows(container)) {
             return;
         }
-        if (container.lease.isPresent() && viewSession != session) {
+        if (shuttingDown || (container.lease.isPresent() && viewSession != session)) {
             return;
         }
         container.starting = true;
@@ -241,7 +244,7 @@ public final class Agent {
         }
         var spec = engine.kills() || !container.live() ? Optional.<ServiceSpec>empty() : spec(key);
         if (spec.isEmpty()) {
-            become(key, container, Phase.SHUTDOWN);
+            become(key, container, shuttingDown && container.live() ? Phase.ORPHANED : Phase.SHUTDOWN);
             return;
         }
         container.survivedKill = true;
@@ -380,16 +383,21 @@ public final class Agent {
         });
     }
 
+    void interruptAll() {
+        containers.forEach((key, container) -> {
+            if (container.live()) {
+                become(key, container, Phase.ORPHANED);
+            }
+        });
+    }
+
     public void reconnect(boolean rebooted) {
         connected = true;
         adopting = false;
         if (rebooted) {
-            containers.forEach((key, container) -> {
-                if (container.live()) {
-                    become(key, container, Phase.FAILED);
-                }
-            });
+            interruptAll();
         }
+        shuttingDown = false;
         offer(world.state);
         resendLater();
     }

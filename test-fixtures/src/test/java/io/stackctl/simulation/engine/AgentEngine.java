@@ -48,7 +48,7 @@ public final class AgentEngine {
         responses = true;
         agent.containers.forEach((key, container) -> {
             if (container.gone && !container.ended()) {
-                agent.become(key, container, container.stopping ? Phase.SHUTDOWN : Phase.FAILED);
+                agent.become(key, container, container.stopping ? Phase.SHUTDOWN : Phase.ORPHANED);
             }
         });
         agent.prepareAll();

@@ -14,6 +14,7 @@ public enum Fault {
     NODE_CONDITION,
     DISK_FULL,
     NODE_REBOOTED,
+    HOST_SHUT_DOWN,
     NODE_DRAINED,
     NODE_PAUSED,
     NODE_REMOVED,

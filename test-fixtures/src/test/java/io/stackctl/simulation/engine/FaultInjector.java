@@ -5,8 +5,10 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.spec.Mode;
+import io.stackctl.standby.NodeShutdown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,6 +57,7 @@ public final class FaultInjector {
                 strike();
                 condition();
                 hang();
+                reboot();
                 next();
             }
         });
@@ -107,6 +110,52 @@ public final class FaultInjector {
         } else {
             engine.failKills(until);
         }
+    }
+
+    /** Has its own random source too. */
+    private void reboot() {
+        var random = new SplittableRandom(world.now.toEpochMilli() * 41 + end.toEpochMilli());
+        if (random.nextInt(10) == 0) {
+            List<Node> nodes = nodes();
+            shutDown(nodes.get(random.nextInt(nodes.size())).id(), Duration.ofSeconds(2 + random.nextInt(50)));
+        }
+    }
+
+    /** Shuts the host down in an orderly way, and leaves it off for that long. */
+    public void shutDown(NodeId id, Duration off) {
+        Agent agent = world.agents.get(id);
+        if (agent == null || !agent.up() || agent.shuttingDown) {
+            return;
+        }
+        world.coverage.hit(Fault.HOST_SHUT_DOWN);
+        agent.shuttingDown = true;
+        state(id, Node.State.READY);
+        powerOffWhenAllowed(agent, world.now.plusSeconds(60), off);
+    }
+
+    private void powerOffWhenAllowed(Agent agent, Instant deadline, Duration off) {
+        world.after(Duration.ofMillis(500), () -> {
+            Optional<Node> node = world.state.nodes().get(agent.node());
+            if (node.isEmpty() || !agent.shuttingDown) {
+                return;
+            }
+            if (agent.up()
+                    && world.now.isBefore(deadline)
+                    && !NodeShutdown.mayPowerOff(world.state, node.get(), world.now)) {
+                powerOffWhenAllowed(agent, deadline, off);
+            } else {
+                cutPower(agent.node(), off);
+            }
+        });
+    }
+
+    public void cutPower(NodeId id, Duration off) {
+        Agent agent = Objects.requireNonNull(world.agents.get(id));
+        agent.lease.beforeCut();
+        agent.cut();
+        agent.interruptAll();
+        state(id, Node.State.DOWN);
+        world.after(off, () -> comeBack(id, agent, true));
     }
 
     private List<Node> nodes() {
@@ -241,12 +290,14 @@ public final class FaultInjector {
     }
 
     private void state(NodeId id, Node.State state) {
+        Agent agent = world.agents.get(id);
+        SyncState sync = agent != null && agent.shuttingDown ? SyncState.SHUTTING_DOWN : SyncState.IN_SYNC;
         world.leader
                 .withPendingRequests()
                 .nodes()
                 .get(id)
-                .ifPresent(node -> world.leader.request(new Change.PutNode(
-                        node.with(new Node.NodeStatus(state, "", node.status().address()), world.now))));
+                .ifPresent(node -> world.leader.request(new Change.PutNode(node.with(
+                        new Node.NodeStatus(state, "", node.status().address(), Optional.empty(), sync), world.now))));
     }
 
     private void availability() {
@@ -305,8 +356,8 @@ public final class FaultInjector {
             if (agent == null) {
                 continue;
             }
-            if (!agent.connected) {
-                agent.reconnect(false);
+            if (!agent.connected || agent.shuttingDown) {
+                agent.reconnect(agent.shuttingDown);
             }
             agent.engine.returns();
             world.leader.request(new Change.PutNode(node.with(Node.Availability.ACTIVE, world.now)

@@ -14,11 +14,19 @@ import java.util.Set;
  */
 public final class TaskFieldOwnership implements Invariant {
     private static final Set<String> CREATE = Set.of(
-            "VolumeTransfers", "WriterHandover", "Evacuator", "Restarter", "Replicator", "Updater", "NamespaceJoins");
+            "VolumeTransfers",
+            "WriterHandover",
+            "Evacuator",
+            "HostShutdowns",
+            "Restarter",
+            "Replicator",
+            "Updater",
+            "NamespaceJoins");
     private static final Set<String> END = Set.of(
             "VolumeTransfers",
             "WriterHandover",
             "Evacuator",
+            "HostShutdowns",
             "Restarter",
             "Replicator",
             "Updater",
@@ -29,6 +37,7 @@ public final class TaskFieldOwnership implements Invariant {
             "VolumeTransfers",
             "WriterHandover",
             "Evacuator",
+            "HostShutdowns",
             "Restarter",
             "Replicator",
             "Updater",

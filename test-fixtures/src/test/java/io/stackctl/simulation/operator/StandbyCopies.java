@@ -54,6 +54,9 @@ public final class StandbyCopies implements Invariant {
     private final Set<String> busy = new TreeSet<>();
     private Instant nextPoll = Instant.MAX;
 
+    /** When a container last ran on each node with each volume. */
+    private final Map<Directory, Instant> lastUse = new HashMap<>();
+
     StandbyCopies(World world, DataStays disks, DataLedger ledger) {
         this.world = world;
         this.disks = disks;
@@ -71,6 +74,21 @@ public final class StandbyCopies implements Invariant {
                     && volume.standby().isPresent()) {
                 pollWithin(STEP);
             }
+        }
+    }
+
+    @Override
+    public void afterStep(World unused) {
+        if (nextPoll.equals(Instant.MAX)) {
+            return;
+        }
+        for (Agent agent : world.agents.values()) {
+            agent.containers.forEach((key, container) ->
+                    agent.view.tasks().get(key).filter(_ -> container.live()).stream()
+                            .flatMap(task -> DataStays.volumes(agent.view.spec(task.spec()), task.slot()))
+                            .filter(mount -> !mount.readOnly())
+                            .forEach(mount ->
+                                    lastUse.put(new Directory(mount.name().orElse(""), agent.node(), ""), world.now)));
         }
     }
 
@@ -168,6 +186,11 @@ public final class StandbyCopies implements Invariant {
             checkFenced(volume, promotion);
             StandbyState standby =
                     state().volumes().get(volume).flatMap(LocalVolume::standby).orElseThrow();
+            Instant lastWrite = lastUse.getOrDefault(new Directory(volume, promotion.from(), ""), Instant.MIN);
+            Violation.unless(
+                    !standby.lastFailover().orElseThrow().lossless() || !lastWrite.isAfter(copy.at()),
+                    "a failover of %s loses writes, but reports none",
+                    volume);
             ledger.failedOver(
                     volume, copy.at(), standby.lastFailover().orElseThrow().dataAt());
             disks.restored(volume, promotion.from(), install.node(), copy.dataSet());
@@ -211,6 +234,7 @@ public final class StandbyCopies implements Invariant {
             fail(move.volumes(), move.to());
         } else if (apply(VolumeOperations.commit(state(), id))) {
             volumes.forEach(volume -> disks.moved(world, volume.name(), move.from(), move.to()));
+            apply(StandbyOperations.recordSwitchover(state(), move));
             world.coverage.count("switchover");
         } else {
             then(move.volumes(), () -> continueSwitchover(move, id));

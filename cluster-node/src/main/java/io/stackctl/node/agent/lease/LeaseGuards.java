@@ -30,9 +30,14 @@ public final class LeaseGuards {
     /** Anything shorter could match the cgroups of other processes. */
     private static final Pattern CONTAINER_ID = Pattern.compile("[0-9a-f]{64}");
 
-    /** A guard ends when its PID file is deleted or names a later guard, or when its container has no process. */
+    /**
+     * A guard ends when its PID file is deleted or names a later guard, or when its container has no process. After SIGTERM,
+     * it checks that every second, because the host's shutdown waits for it.
+     */
     private static final String SCRIPT = """
-            trap '' HUP INT TERM
+            trap '' HUP INT
+            interval=5 patience=600
+            trap 'interval=1 patience=1' TERM
             container=$1 lease=$2 signal=$3 pidfile=$4 marker=$5 proc=$6
             shift 6
             cd "$proc" && [ -e "$pidfile" ] || exit
@@ -41,7 +46,7 @@ public final class LeaseGuards {
             clock() { IFS=. read -r now rest < uptime; }
             find_processes() {
               pids=
-              for file in $(grep -lsF "$container" [0-9]*/cgroup); do pids="$pids ${file%/*}"; done
+              for file in $(trap '' TERM; grep -lsF "$container" [0-9]*/cgroup); do pids="$pids ${file%/*}"; done
               [ -n "$pids" ]
             }
             renewed=0 polls=0
@@ -55,8 +60,8 @@ public final class LeaseGuards {
               done
               left=$((renewed + lease - now * 1000)) polls=$((polls + 1))
               [ "$left" -le 0 ] && find_processes && break
-              [ $((polls % 600)) != 0 ] || find_processes || exit
-              sleep $((left > 5000 ? 5 : 1))
+              [ $((polls % patience)) != 0 ] || find_processes || exit
+              sleep $((left > 5000 ? interval : 1))
             done
             true > "$marker"
             for pid in $pids; do

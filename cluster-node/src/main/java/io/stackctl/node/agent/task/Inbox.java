@@ -12,6 +12,7 @@ import java.util.Optional;
  */
 public final class Inbox {
     private Instructions instructions;
+    private HostState hostState = HostState.UP;
     private boolean signaled;
     private boolean wakeOnEveryDesiredState;
 
@@ -48,6 +49,19 @@ public final class Inbox {
             instructions = latest;
             signal();
         }
+    }
+
+    synchronized void setHostState(HostState next) {
+        hostState = next;
+        signal();
+    }
+
+    synchronized HostState hostState() {
+        return hostState;
+    }
+
+    synchronized boolean forbidsStart() {
+        return instructions.mustStop() || hostState != HostState.UP;
     }
 
     synchronized void signal() {

@@ -31,14 +31,14 @@ final class StartQueue {
     /** Waits, once and for a limited time, for {@link NetworkReadiness}. Returns false if the task is told to stop meanwhile. */
     boolean awaitNetwork(TaskAssignment task) throws InterruptedException {
         var deadline = context.leases().now().plus(AgentLimits.NETWORK_READY_TIMEOUT);
-        while (!networkAwaited && !inbox.instructions().mustStop()) {
+        while (!networkAwaited && !inbox.forbidsStart()) {
             networkAwaited = context.readiness().await(task, AgentLimits.NETWORK_POLL_INTERVAL)
                     || context.leases().now().compareTo(deadline) >= 0;
             if (!networkAwaited) {
                 tracker.setWaiting("waiting for this node to apply DNS and load balancer updates");
             }
         }
-        return !inbox.instructions().mustStop();
+        return !inbox.forbidsStart();
     }
 
     /**
@@ -52,9 +52,9 @@ final class StartQueue {
         var permit = context.startLimit()
                 .acquire(FairLimit.stackOf(task.spec()), priority, AgentLimits.START_WAIT_REPORT_DELAY, () -> {
                     tracker.setWaiting(WAITING);
-                    return !inbox.instructions().mustStop();
+                    return !inbox.forbidsStart();
                 });
-        if (permit.isPresent() && inbox.instructions().mustStop()) {
+        if (permit.isPresent() && inbox.forbidsStart()) {
             permit.get().close();
             return Optional.empty();
         }

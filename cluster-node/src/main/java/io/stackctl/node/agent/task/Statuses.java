@@ -116,6 +116,19 @@ public final class Statuses {
         return ended(before, Phase.ORPHANED, at, routine("engine lost"), Optional.of(error), Optional.empty());
     }
 
+    static Status hostShutDown(Status before, Optional<Integer> exitCode, Instant at) {
+        return interrupted(before, "its host was shut down", exitCode, at);
+    }
+
+    static Status hostRestarted(Status before, Optional<Integer> exitCode, Instant at) {
+        return interrupted(before, "its host or Docker Engine was restarted", exitCode, at);
+    }
+
+    private static Status interrupted(Status before, String cause, Optional<Integer> exitCode, Instant at) {
+        return ended(
+                before, Phase.ORPHANED, at, routine("interrupted"), Optional.of(new TaskError.Other(cause)), exitCode);
+    }
+
     /** The agent stopped the task at the managers' request. */
     static Status shutdown(Status before, Optional<Integer> exitCode, Instant at) {
         return ended(before, Phase.SHUTDOWN, at, routine("shutdown"), Optional.empty(), exitCode);

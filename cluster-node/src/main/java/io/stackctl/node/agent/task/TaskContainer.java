@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.task;
 
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.docker.ContainerState;
@@ -9,6 +10,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,9 @@ public final class TaskContainer {
     private volatile Optional<String> id;
     private volatile boolean terminated;
     private Optional<Duration> pausedSince = Optional.empty();
+
+    /** The host's uptime when this daemon last saw the container before its exit. */
+    private Optional<Duration> seenAliveAt = Optional.empty();
 
     /** {@code recordedId} is the container ID in the task's status from before the daemon restarted. */
     TaskContainer(TaskRunnerContext context, Optional<String> recordedId) {
@@ -50,15 +55,40 @@ public final class TaskContainer {
      * The task's status after its container exited although no manager asked for that. Many programs exit with 0 on {@code docker stop}.
      * Counting that as success would complete an interrupted job, and leave a service that restarts on failure without a task.
      */
-    Status exitStatus(TaskKey task, Status before, ContainerState container) {
+    Status exitStatus(TaskKey task, Status before, ContainerState container, HostState host) throws RuntimeFailure {
         var status = Statuses.withContainer(before, container);
         var now = context.clock().instant();
         if (context.leases().hasExpired(task)) {
             return Statuses.leaseExpired(status, Optional.of(container.exitCode()), now);
         }
-        return terminated && container.exitCode() == 0
+        if (host != HostState.UP) {
+            return Statuses.hostShutDown(status, Optional.of(container.exitCode()), now);
+        }
+        if (context.runtime().wasInterrupted(container.container(), sinceSeenAlive())) {
+            return Statuses.hostRestarted(status, Optional.of(container.exitCode()), now);
+        }
+        return container.exitCode() == 0 && wasTerminated(container)
                 ? Statuses.failed(status, now, "task: its container was stopped on the node", Optional.of(0))
                 : Statuses.exited(status, container, now);
+    }
+
+    private boolean wasTerminated(ContainerState container) throws RuntimeFailure {
+        return terminated || (seenAliveAt.isEmpty() && context.runtime().wasTerminated(container.container()));
+    }
+
+    /** The status of a started task whose container no longer exists. A power cut can lose a new container. */
+    Status lostStatus(TaskAssignment task, Status before) throws RuntimeFailure {
+        Instant now = context.clock().instant();
+        Duration age = sinceSeenAlive().orElseGet(() -> Duration.between(before.at(), now));
+        boolean interrupted = task.desired().compareTo(Desired.SHUTDOWN) < 0
+                && context.runtime().wasInterrupted(Labels.containerName(task), Optional.of(age));
+        return interrupted
+                ? Statuses.hostRestarted(before, Optional.empty(), now)
+                : Statuses.removed(before, task.desired(), now);
+    }
+
+    private Optional<Duration> sinceSeenAlive() {
+        return seenAliveAt.map(context.leases().now()::minus);
     }
 
     /** Looks the container up by ID first, because {@code docker rename} changes the name. */
@@ -71,6 +101,10 @@ public final class TaskContainer {
         found = found.filter(state ->
                 state.label(Labels.TASK).equals(Optional.of(task.key().task().value())));
         id = found.map(ContainerState::container);
+        if (found.filter(state -> state.condition() == Condition.CREATED || state.condition() == Condition.RUNNING)
+                .isPresent()) {
+            seenAliveAt = Optional.of(context.leases().now());
+        }
         if (found.isPresent() && !found.get().name().equals(name)) {
             restoreName(found.get(), name);
         }

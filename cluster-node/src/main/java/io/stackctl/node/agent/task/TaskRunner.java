@@ -48,6 +48,7 @@ public final class TaskRunner implements Runnable {
     private final TaskVolumes volumes;
     private final boolean newOnNode;
     private boolean adopted;
+    private volatile boolean mayBeRunning;
 
     /**
      * Creates the runner for one task.
@@ -66,6 +67,7 @@ public final class TaskRunner implements Runnable {
         this.context = context;
         this.onRemoved = onRemoved;
         this.newOnNode = newOnNode;
+        this.mayBeRunning = !newOnNode;
         this.inbox = new Inbox(instructions);
         this.preparation = new Preparation(context, inbox::signal);
         this.outage = new EngineOutage(context.processes(), context.leases().clock(), newOnNode);
@@ -88,6 +90,15 @@ public final class TaskRunner implements Runnable {
     /** Triggers a check of the container. May be called from any thread. */
     public void checkSoon() {
         inbox.signal();
+    }
+
+    /** May be called from any thread. */
+    public void setHostState(HostState state) {
+        inbox.setHostState(state);
+    }
+
+    public boolean mayBeRunning() {
+        return mayBeRunning;
     }
 
     public TaskContainer container() {
@@ -165,6 +176,12 @@ public final class TaskRunner implements Runnable {
         if (desired == Desired.SHUTDOWN) {
             return shutDown(instructions.assignment());
         }
+        if (inbox.hostState() == HostState.STOPPING_TASKS) {
+            return interrupt(instructions.assignment());
+        }
+        if (inbox.hostState() == HostState.SHUTTING_DOWN && !tracker.phase().started()) {
+            return NextStep.ON_SIGNAL;
+        }
         return switch (tracker.phase()) {
             case NEW, ASSIGNED -> advance(Phase.ACCEPTED, TaskActivity.routine("accepted"));
             case ACCEPTED -> advance(Phase.PREPARING, TaskActivity.routine("preparing"));
@@ -178,7 +195,6 @@ public final class TaskRunner implements Runnable {
     /** Adopts the container that an earlier run of the daemon created, and resumes the task from its current state. */
     private void adopt(Instructions instructions) throws RuntimeFailure {
         Optional<ContainerState> found = newOnNode ? Optional.empty() : inspect(instructions);
-        adopted = true;
         Status recorded = tracker.status();
         if (found.isPresent()) {
             if (wasStarted(found.get())) {
@@ -191,12 +207,12 @@ public final class TaskRunner implements Runnable {
         } else {
             tracker.setStatus(recorded);
         }
+        adopted = true;
     }
 
     /** A task never runs twice: a container that may have run is not recreated. */
-    private void reportContainerLost(Instructions instructions) {
-        tracker.setStatus(
-                Statuses.removed(tracker.status(), instructions.assignment().desired(), now()));
+    private void reportContainerLost(Instructions instructions) throws RuntimeFailure {
+        tracker.setStatus(taskContainer.lostStatus(instructions.assignment(), tracker.status()));
     }
 
     private NextStep prepare(Instructions instructions) throws RuntimeFailure, InterruptedException {
@@ -290,7 +306,7 @@ public final class TaskRunner implements Runnable {
                 yield runningCheck.run(instructions.assignment(), container);
             }
             case EXITED, DEAD -> {
-                tracker.setStatus(taskContainer.exitStatus(key, tracker.status(), container));
+                tracker.setStatus(taskContainer.exitStatus(key, tracker.status(), container, inbox.hostState()));
                 yield NextStep.ON_SIGNAL;
             }
         };
@@ -338,19 +354,40 @@ public final class TaskRunner implements Runnable {
     }
 
     private NextStep shutDown(TaskAssignment task) throws RuntimeFailure, InterruptedException {
+        Optional<Integer> code = stopContainer(task);
+        boolean interrupted =
+                inbox.hostState() != HostState.UP && tracker.phase().started();
+        tracker.setStatus(
+                interrupted
+                        ? Statuses.hostShutDown(tracker.status(), code, now())
+                        : Statuses.shutdown(tracker.status(), code, now()));
+        return NextStep.ON_SIGNAL;
+    }
+
+    /** Also ends a task that has not started, because the files of its container do not survive a reboot. */
+    private NextStep interrupt(TaskAssignment task) throws RuntimeFailure, InterruptedException {
+        if (tracker.phase().compareTo(Phase.READY) >= 0) {
+            Optional<Integer> code = stopContainer(task);
+            tracker.setStatus(Statuses.hostShutDown(tracker.status(), code, now()));
+        }
+        return NextStep.ON_SIGNAL;
+    }
+
+    /** Returns the exit code, if the container has run. */
+    private Optional<Integer> stopContainer(TaskAssignment task) throws RuntimeFailure, InterruptedException {
         hooks.cancel(task);
         Optional<ContainerState> container = inspect(inbox.instructions());
         if (container.isPresent() && container.get().condition() == Condition.RUNNING) {
-            context.routing().awaitUnrouted(task);
+            if (inbox.instructions().isStopping()) {
+                context.routing().awaitUnrouted(task);
+            }
             TaskHooks.PreStop preStop = hooks.beforeStop(task, container.get());
             preStop.warning().ifPresent(warning -> tracker.setWarning(warning, true));
             taskContainer.stopper().run(container.get(), preStop.grace());
             container = context.runtime().inspect(container.get().container());
+            context.leases().guards().update(task, container);
         }
-        Optional<Integer> code =
-                container.filter(state -> state.condition() == Condition.EXITED).map(ContainerState::exitCode);
-        tracker.setStatus(Statuses.shutdown(tracker.status(), code, now()));
-        return NextStep.ON_SIGNAL;
+        return container.filter(state -> state.condition() == Condition.EXITED).map(ContainerState::exitCode);
     }
 
     private NextStep remove(Instructions instructions) throws RuntimeFailure, InterruptedException {
@@ -396,6 +433,7 @@ public final class TaskRunner implements Runnable {
         if (!inbox.instructions().deleted()) {
             context.reporter().report(key, status);
         }
+        mayBeRunning = status.phase().started();
     }
 
     private Instant now() {

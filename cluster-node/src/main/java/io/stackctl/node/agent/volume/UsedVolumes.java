@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -30,6 +31,9 @@ public final class UsedVolumes {
 
     /** Beside {@code _data}: a symbolic link, because that is created atomically, whose target is that directory's identity. */
     private static final String PIN = "stackctl-pinned";
+
+    /** The file that names the directory in which the engine keeps its volumes. */
+    private static final String ENGINE_DIRECTORY = "engine-volumes";
 
     /** The names that the engine accepts, all of which are safe as file names. */
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,254}");
@@ -130,6 +134,23 @@ public final class UsedVolumes {
         Path pin = data.path().resolveSibling(PIN);
         return Files.isSymbolicLink(pin)
                 && !Files.readSymbolicLink(pin).toString().equals(Long.toHexString(identity));
+    }
+
+    /** Makes the volumes readable through {@link #offlineEngine}. */
+    public void recordForEngineOutage(List<String> names) throws IOException, RuntimeFailure {
+        if (directory.isPresent() && engine.isPresent()) {
+            OfflineVolumes.record(directory.get().resolveSibling(ENGINE_DIRECTORY), engine.get(), names);
+        }
+    }
+
+    public EngineVolumes offlineEngine() throws IOException {
+        return OfflineVolumes.open(directory
+                .orElseThrow(() -> new IOException("the engine is down"))
+                .resolveSibling(ENGINE_DIRECTORY));
+    }
+
+    public UsedVolumes through(EngineVolumes other) {
+        return new UsedVolumes(directory, Optional.of(other));
     }
 
     public void forget(String name) throws IOException {

@@ -4,6 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.node.store.Peer;
+import io.stackctl.standby.NodeShutdown;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -73,11 +74,24 @@ sealed interface VoterPlan {
                 .isEmpty()) {
             return Optional.empty();
         }
+        return responsive.stream().filter(voter -> canLead(state, voter)).findFirst();
+    }
+
+    /** Returns the manager that should take over from a leader whose host is shutting down. */
+    static Optional<Peer> successorAtShutdown(ClusterState state, List<Peer> responsive, Peer self) {
+        // A leader change would abort the handover of another host.
+        if (state.nodes().values().anyMatch(NodeShutdown::isInProgress)) {
+            return Optional.empty();
+        }
         return responsive.stream()
-                .filter(voter -> state.nodes()
-                        .get(voter.node())
-                        .filter(node -> node.role() == Node.Role.MANAGER && !node.has(NodeCondition.Kind.DISK_FULL))
-                        .isPresent())
+                .filter(voter -> !voter.equals(self) && canLead(state, voter))
                 .findFirst();
+    }
+
+    private static boolean canLead(ClusterState state, Peer voter) {
+        return state.nodes()
+                .get(voter.node())
+                .filter(node -> node.role() == Node.Role.MANAGER && !node.has(NodeCondition.Kind.DISK_FULL))
+                .isPresent();
     }
 }

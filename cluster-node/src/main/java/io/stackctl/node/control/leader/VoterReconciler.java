@@ -100,6 +100,17 @@ public final class VoterReconciler implements AutoCloseable {
         }
     }
 
+    /** Lets another manager lead, if this one does. */
+    public void stepDownForShutdown(ClusterState state) throws InterruptedException {
+        Optional<Quorum> group = quorum.get().filter(_ -> isLeader.getAsBoolean());
+        Optional<Peer> successor =
+                group.flatMap(found -> VoterPlan.successorAtShutdown(state, found.responsiveVoters(), self));
+        if (successor.isPresent()) {
+            LOG.info("this host is shutting down; transferring leadership to {}", successor.get());
+            group.get().transferLeadership(successor.get(), StoreLimits.LEADERSHIP_TRANSFER_TIMEOUT);
+        }
+    }
+
     private boolean addVoter(Peer voter, Quorum group) throws InterruptedException {
         boolean failedBefore = failedToCatchUp.contains(voter);
         boolean succeeded =

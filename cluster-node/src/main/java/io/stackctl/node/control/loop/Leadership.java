@@ -264,12 +264,18 @@ final class Leadership {
                     }
                 });
             }
-            case Message.SessionStarted(var node, var session, var description, var address) -> {
+            case Message.SessionStarted(var node, var session, var description, var address, boolean hostShutdown) -> {
                 liveness.sessionStarted(node, session, clock.now());
                 iteration.add(
                         "node joined",
                         NodeReports.sessionStarted(iteration.draft(), node, description, address, clock.now()));
+                iteration.add(
+                        "node joined", NodeReports.hostShutdown(iteration.draft(), node, hostShutdown, clock.now()));
             }
+            case Message.HostShutdownAnnounced(var node) ->
+                iteration.add(
+                        "node " + node + " is shutting down",
+                        NodeReports.hostShutdown(iteration.draft(), node, true, clock.now()));
             case Message.DescriptionReported(var node, var description) ->
                 iteration.add(
                         "node changed",

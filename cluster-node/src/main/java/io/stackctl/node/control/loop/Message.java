@@ -37,7 +37,14 @@ public sealed interface Message {
      *
      * @param session the session's sequence number on this manager; later sessions have higher numbers
      */
-    record SessionStarted(NodeId node, long session, Node.Description description, String address) implements OfNode {}
+    record SessionStarted(NodeId node, long session, Node.Description description, String address, boolean hostShutdown)
+            implements OfNode {
+        public SessionStarted(NodeId node, long session, Node.Description description, String address) {
+            this(node, session, description, address, false);
+        }
+    }
+
+    record HostShutdownAnnounced(NodeId node) implements OfNode {}
 
     record DescriptionReported(NodeId node, Node.Description description) implements OfNode {}
 

@@ -5,6 +5,8 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.probe.ProbeResult;
@@ -168,7 +170,7 @@ final class NodeLiveness {
                     && !connected
                     && node.status().state() != Node.State.DOWN
                     && !now.isBefore(markDownAt(state, node, allConnected))) {
-                changes.add(put(node, Node.State.DOWN, "no session with its daemon", now));
+                changes.add(markDown(state, node, now));
             }
         }
         return changes;
@@ -304,6 +306,25 @@ final class NodeLiveness {
 
     private static Instant later(Instant first, Instant second) {
         return first.isBefore(second) ? second : first;
+    }
+
+    private Change markDown(ClusterState state, Node node, Instant now) {
+        if (!Feature.HOST_SHUTDOWNS.existsIn(state.settings().format()) || !wasShutDown(node)) {
+            return put(node, Node.State.DOWN, "no session with its daemon", now);
+        }
+        var status = new Node.NodeStatus(
+                Node.State.DOWN,
+                "its host was shut down",
+                node.status().address(),
+                Optional.empty(),
+                SyncState.SHUTTING_DOWN);
+        return new Change.PutNode(node.with(status, now));
+    }
+
+    /** An older daemon, or one without systemd, announces only its own stop. Its host falls silent afterward. */
+    private boolean wasShutDown(Node node) {
+        boolean hostIsSilent = recordOf(node).flatMap(LivenessRecord::probe).equals(Optional.of(ProbeResult.SILENCE));
+        return node.hasAnnouncedShutdown() || (node.status().backBy().isPresent() && hostIsSilent);
     }
 
     private static Change put(Node node, Node.State nodeState, String message, Instant now) {

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.node.io.Strings;
 import io.stackctl.wire.ConditionReport;
 import java.time.Instant;
@@ -60,6 +61,7 @@ final class NodeReports {
      */
     static List<Change> daemonStopped(ClusterState state, NodeId id, Instant returnDeadline, Instant now) {
         return state.nodes().get(id).stream()
+                .filter(node -> !node.hasAnnouncedShutdown())
                 .<Change>map(node -> new Change.PutNode(node.with(
                         new Node.NodeStatus(
                                 node.status().state(),
@@ -67,6 +69,19 @@ final class NodeReports {
                                 node.status().address(),
                                 Optional.of(returnDeadline)),
                         now)))
+                .toList();
+    }
+
+    /** Records whether a connected node's host is shutting down. */
+    static List<Change> hostShutdown(ClusterState state, NodeId id, boolean announced, Instant now) {
+        if (!Feature.HOST_SHUTDOWNS.existsIn(state.settings().format())) {
+            return List.of();
+        }
+        SyncState sync = announced ? SyncState.SHUTTING_DOWN : SyncState.IN_SYNC;
+        return state.nodes().get(id).stream()
+                .filter(node -> node.hasAnnouncedShutdown() != announced)
+                .<Change>map(node -> new Change.PutNode(
+                        node.with(Node.NodeStatus.ready(node.status().address(), sync), now)))
                 .toList();
     }
 

@@ -206,6 +206,8 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                             message.getProbed(), requireSession().node());
                 case HOST_REPORT ->
                     hostSurvey.accept(message.getHostReport(), requireSession().node());
+                case HOST_SHUTDOWN ->
+                    loop.post(new Message.HostShutdownAnnounced(requireSession().node()));
                 case GOODBYE ->
                     expectedDowntime =
                             Optional.of(Duration.ofSeconds(message.getGoodbye().getBackWithinSeconds()));
@@ -267,7 +269,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             Optional.ofNullable(sessions.put(node, opened)).ifPresent(AgentSession::end);
             var address = address(hello.getAddress(), stored.get().status().address());
             checkClock(node, hello.getSentAt());
-            loop.post(new Message.SessionStarted(node, opened.number(), description, address));
+            loop.post(new Message.SessionStarted(node, opened.number(), description, address, hello.getHostShutdown()));
             Thread.ofVirtual().name("session-" + node).start(() -> {
                 opened.run();
                 endSession();

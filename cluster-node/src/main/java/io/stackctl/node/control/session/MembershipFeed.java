@@ -3,6 +3,7 @@ package io.stackctl.node.control.session;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.standby.NodeShutdown;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.proto.MembershipUpdate;
 import java.time.Duration;
@@ -42,6 +43,9 @@ final class MembershipFeed {
                 .setCleansImages(state.settings().cleansImages())
                 .addAllManagers(managers);
         state.trust().ifPresent(trust -> update.setRoot(trust.trustedRoots()).setIssuer(trust.issuingRoot()));
+        if (NodeShutdown.isInProgress(node)) {
+            update.setMayPowerOff(NodeShutdown.mayPowerOff(state, node, state.at()));
+        }
         var membership = Optional.of(update.build());
         if (membership.equals(sent)) {
             return Optional.empty();

@@ -130,6 +130,16 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
+    public boolean wasInterrupted(String container, Optional<Duration> sinceAlive) throws RuntimeFailure {
+        return new ExitCauses(http, resolver).wasInterrupted(container, sinceAlive);
+    }
+
+    @Override
+    public boolean wasTerminated(String container) throws RuntimeFailure {
+        return new ExitCauses(http, resolver).wasTerminated(container);
+    }
+
+    @Override
     public FileOwners fileOwners() throws RuntimeFailure {
         return FileOwners.read(http.info(), lines("/etc/subuid"), lines("/etc/subgid"));
     }

@@ -51,6 +51,11 @@ public final class EngineResolver {
                 .isPresent();
     }
 
+    /** The engine's process as of the last {@link #refresh}; empty if it is not visible or has exited. */
+    public synchronized Optional<EngineProcess> process() {
+        return process.filter(EngineProcess::isRunning);
+    }
+
     /** Returns only the servers configured in the engine. */
     public List<InetAddress> servers() {
         return servers;

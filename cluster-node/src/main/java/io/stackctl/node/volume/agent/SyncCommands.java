@@ -55,9 +55,14 @@ public record SyncCommands(
             SyncStore.requireValidName(name);
         }
         var leader = new RelayTunnel(stream);
+        var source = new SyncSource(runtime, engine, used, cache);
+        if (command.getSend().getWithoutEngine()) {
+            send(source.withoutEngine(), volumes, command.getSend(), leader);
+            return;
+        }
         SyncStore store = SyncStore.of(engine, node).inLine(command.getLine());
         switch (command.getKindCase()) {
-            case SEND -> send(new SyncSource(runtime, engine, used, cache), volumes, command.getSend(), leader);
+            case SEND -> send(source, volumes, command.getSend(), leader);
             case RECEIVE -> receive(new SyncTarget(store, cache, volumes, command.getReceive()), leader);
             case INSTALL ->
                 supervise(

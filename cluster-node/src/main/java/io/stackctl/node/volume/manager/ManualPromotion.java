@@ -7,12 +7,15 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.standby.FinalCopies;
+import io.stackctl.standby.StandbyGroups;
 import io.stackctl.standby.StandbyOperations;
 import io.stackctl.standby.StandbyStatus;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.PromoteVolumeRequest;
 import io.stackctl.wire.retry.Deadline;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +29,9 @@ record ManualPromotion(Publisher publisher, ControlLoop loop, ClientProgress cli
     void run(PromoteVolumeRequest request) throws StatusException, InterruptedException {
         String name = Refusals.requireValidName(request.getName());
         String id = UUID.randomUUID().toString();
+        if (!request.getForce()) {
+            awaitFinalCopy(name);
+        }
         var plannedOn = new AtomicReference<>(publisher.state());
         new ChangeVolumes("promote the standby of volume " + name, (state, now) -> {
                     plannedOn.set(state);
@@ -66,6 +72,24 @@ record ManualPromotion(Publisher publisher, ControlLoop loop, ClientProgress cli
         if (!request.getDetach()) {
             affected.awaitRunning();
         }
+    }
+
+    private void awaitFinalCopy(String name) throws StatusException, InterruptedException {
+        if (isFetchingLastChanges(name)) {
+            client.reportStep("Waiting for the last changes of " + name + " from its node");
+        }
+        var deadline = Deadline.after(VolumeLimits.STOP_TIMEOUT);
+        while (loop.isLeader() && isFetchingLastChanges(name)) {
+            client.sleepOrTimeOut(deadline, "the last changes did not arrive; to give them up, use --force");
+        }
+    }
+
+    private boolean isFetchingLastChanges(String name) {
+        ClusterState state = publisher.state();
+        return StandbyGroups.containing(state, name)
+                .filter(group ->
+                        FinalCopies.deadline(group).isPresent() && FinalCopies.isAwaited(state, group, Instant.now()))
+                .isPresent();
     }
 
     private static boolean isOn(ClusterState state, String name, NodeId node) {

@@ -32,6 +32,10 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
         String id = UUID.randomUUID().toString();
         String subject = "the standby copy of " + job.volumes().getFirst();
         store("begin " + subject, (state, now) -> StandbyOperations.beginCopy(state, job, id, now));
+        boolean withoutEngine = StandbyWork.copiesWithoutEngine(publisher.state(), job);
+        // Without the engine, no writer is paused, so the copy is void once tasks can start again.
+        AbortCheck check = whileTrue(() ->
+                wanted.getAsBoolean() && (!withoutEngine || StandbyWork.copiesWithoutEngine(publisher.state(), job)));
         try {
             new VolumeSync(
                             publisher.state(),
@@ -40,7 +44,11 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
                             job.volumes(),
                             job.from(),
                             job.to())
-                    .run(id, SyncSend.Pass.CONSISTENT, 0, whileTrue(wanted));
+                    .withoutEngine(withoutEngine)
+                    .run(id, SyncSend.Pass.CONSISTENT, 0, check);
+            if (withoutEngine) {
+                check.check();
+            }
         } catch (StatusException | RuntimeException failure) {
             String error = report(subject, failure, wanted);
             // A move may occupy the only room for a mirror. Neither that nor a pending upgrade is a reason to relocate
@@ -97,7 +105,9 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
         try {
             // Fails if a container that the cluster cannot stop mounts a volume.
             var _ = NodeCopies.query(publisher.state(), nodes, job.from(), volumes, false, whileTrue(wanted));
-            var _ = move.complete(move.prepare(0, whileTrue(wanted)), List.of());
+            VolumeSync sync = move.prepare(0, whileTrue(wanted));
+            var _ = move.complete(sync, StandbyWork.redundantOnTarget(publisher.state(), job));
+            store("record " + subject, (state, _) -> StandbyOperations.recordSwitchover(state, job));
         } catch (StatusException | RuntimeException failure) {
             String error = report(subject, failure, () -> true);
             store(

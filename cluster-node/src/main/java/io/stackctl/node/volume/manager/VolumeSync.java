@@ -30,10 +30,13 @@ final class VolumeSync {
     private final List<String> volumes;
     private final NodeId from;
     private final NodeId to;
+
     private final SyncReceive.Builder receive = SyncReceive.newBuilder();
 
     /** Later passes do not wait for a connection that has already failed. */
     private volatile boolean relayed;
+
+    private boolean withoutEngine;
 
     /** The caller has reserved the volumes, and {@code state} includes a write made since then, so it has the standby to keep. */
     VolumeSync(
@@ -48,11 +51,18 @@ final class VolumeSync {
         this.volumes = volumes;
         this.from = from;
         this.to = to;
+
         for (String name : volumes) {
             receive.addKeep(
                     standbyOn(state, name, to).map(StandbyState.Copy::id).orElse(""));
         }
         receive.setSameSource(standbysOn(state, volumes, to).stream().noneMatch(StandbyState.Copy::outdated));
+    }
+
+    /** Whether the source reads its volumes without asking its engine. Their writers must have exited. */
+    VolumeSync withoutEngine(boolean engineIsDown) {
+        withoutEngine = engineIsDown;
+        return this;
     }
 
     static List<StandbyState.Copy> standbysOn(ClusterState state, List<String> volumes, NodeId node) {
@@ -77,6 +87,7 @@ final class VolumeSync {
         receive.setCopy(copy).setSender(nodes.peer(from, token));
         var send = SyncSend.newBuilder()
                 .setPass(pass)
+                .setWithoutEngine(withoutEngine)
                 .setReceiver(nodes.peer(to, token).setAddress(relayed ? "" : nodes.address(to)));
         try (NodeCall target = open(to, SyncCommand.newBuilder().setReceive(receive), abortCheck)) {
             // The first report means that the target is ready for the source's connection.

@@ -29,10 +29,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVolumes used, MirrorCache cache) {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
+    /** For the final copy while the engine is down. */
+    public SyncSource withoutEngine() throws IOException {
+        EngineVolumes offline = used.offlineEngine();
+        return new SyncSource(runtime, offline, used.through(offline), cache);
+    }
+
     public void send(List<String> volumes, SyncSend.Pass pass, SyncTunnel tunnel)
             throws IOException, RuntimeFailure, InterruptedException {
         Rsync.requireInstalled();
         Map<String, Path> directories = directories(volumes, pass);
+        if (pass == SyncSend.Pass.CONSISTENT) {
+            used.recordForEngineOutage(volumes);
+        }
         MirrorSet set = cache.acquire(engine, directories, MirrorCache.Use.SYNC);
         try {
             var _ = cache.requireRoomToFill(set);

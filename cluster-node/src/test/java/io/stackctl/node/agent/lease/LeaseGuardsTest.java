@@ -103,6 +103,28 @@ class LeaseGuardsTest {
     }
 
     @Test
+    void aGuardWithoutAContainerDoesNotDelayTheHostsShutdown() throws Exception {
+        leases.guards().guard(TASK, CONTAINER);
+        ProcessHandle guard = awaitSleepingGuard();
+
+        guard.destroy();
+
+        Await.until("the guard has ended", () -> !guard.isAlive());
+        assertThat(leases.hasExpired(TASK.key())).isFalse();
+    }
+
+    @Test
+    void sigtermDoesNotEndTheGuardOfARunningContainer() throws Exception {
+        Process main = runIn(CONTAINER, 1);
+        leases.guards().guard(TASK, CONTAINER);
+
+        awaitSleepingGuard().destroy();
+        setUptime(120);
+
+        assertThat(awaitExit(main)).isEqualTo(TERMINATED);
+    }
+
+    @Test
     void aTaskWithoutALeaseHasNoGuard() {
         leases.guards().guard(task("web").build(), CONTAINER);
         assertThat(directory.resolve("guards")).doesNotExist();

@@ -401,4 +401,23 @@ class NodeLivenessTest {
     private void loseSession(int node, Instant lastContact) {
         liveness.sessionEnded(LargeCluster.nodeId(node), 1, Optional.empty(), lastContact);
     }
+
+    @ParameterizedTest
+    @CsvSource({"SILENCE, 11, true", "REFUSED, 11, false", "SILENCE, 10, false"})
+    void aHostThatFallsSilentAfterItsDaemonWasStoppedHasShutDown(ProbeResult probe, int format, boolean shutDown) {
+        liveness.sessionStarted(NODE, 1, at(1));
+        Instant backBy = liveness.sessionEnded(NODE, 1, Optional.of(Duration.ofSeconds(60)), at(10))
+                .orElseThrow();
+        liveness.probed(NODE, probe, at(11));
+        ClusterState stopped = state.with(NodeReports.daemonStopped(state, NODE, backBy, at(10)))
+                .with(new Change.PutSettings(state.settings().withFormat(format)));
+
+        Node node = stopped.with(liveness.changes(stopped, at(100)))
+                .nodes()
+                .get(NODE)
+                .orElseThrow();
+
+        assertThat(node.status().state()).isEqualTo(Node.State.DOWN);
+        assertThat(node.hasAnnouncedShutdown()).isEqualTo(shutDown);
+    }
 }

@@ -1,0 +1,103 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.standby.NodeShutdown;
+import io.stackctl.standby.StandbyWork;
+import io.stackctl.volume.VolumeMount;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Stops the tasks of a host that is shutting down. The {@link Evacuator} and the switchovers move them as for a drain, but
+ * the host does not wait for a task that has nowhere to go, or for a slow move.
+ */
+final class HostShutdowns implements Stage {
+    @Override
+    public void run(TickDraft draft) {
+        if (draft.allNodesKeepTasks()) {
+            return;
+        }
+        for (Node node : draft.state().nodes()) {
+            if (NodeShutdown.isInProgress(node)) {
+                vacate(draft, node);
+            }
+        }
+    }
+
+    private static void vacate(TickDraft draft, Node node) {
+        Instant movesEnd = node.updatedAt().plus(NodeShutdown.MOVE_TIMEOUT);
+        Set<String> switching = StandbyWork.volumesSwitchingFrom(draft.state(), node.id(), draft.now());
+        for (Service service : draft.services()) {
+            if (service.removing()) {
+                continue;
+            }
+            for (Place place : draft.slotIndex(service).places()) {
+                Optional<Task> task = place.occupants().stream()
+                        .filter(occupant -> isAliveOn(occupant, node))
+                        .findFirst();
+                if (task.isEmpty()) {
+                    continue;
+                }
+                if (draft.now().isBefore(movesEnd) && awaitsMove(draft, service, place, task.get(), switching)) {
+                    draft.wakeAt(service, movesEnd);
+                    draft.keepAwake(service);
+                } else {
+                    stop(draft, service, place, task.get());
+                }
+            }
+        }
+    }
+
+    private static boolean isAliveOn(Task task, Node node) {
+        return task.alive() && task.node().equals(Optional.of(node.id()));
+    }
+
+    private static boolean awaitsMove(TickDraft draft, Service service, Place place, Task task, Set<String> switching) {
+        ServiceSpec spec = draft.spec(task);
+        if (!Replacement.isServing(draft, task) || VolumeMount.isOneOff(spec)) {
+            return false;
+        }
+        if (VolumeMount.of(spec, task.slot()).stream().anyMatch(mount -> switching.contains(mount.name()))) {
+            return true;
+        }
+        if (elsewhere(draft, List.of(place)).findAny().isPresent()) {
+            return true;
+        }
+        // The service's last serving tasks wait for the first one that is starting elsewhere.
+        List<Task> others = elsewhere(draft, draft.slotIndex(service).places()).toList();
+        return !others.isEmpty() && others.stream().noneMatch(other -> Replacement.isServing(draft, other));
+    }
+
+    /** The tasks that are on a node that stays, or may still find one. */
+    private static Stream<Task> elsewhere(TickDraft draft, List<Place> places) {
+        return places.stream()
+                .flatMap(place -> place.occupants().stream())
+                .filter(task -> task.alive()
+                        && (task.node().isPresent()
+                                ? staysOnItsNode(draft, task)
+                                : task.waitReason().isEmpty()));
+    }
+
+    private static boolean staysOnItsNode(TickDraft draft, Task task) {
+        return task.node()
+                .flatMap(draft.state().nodes()::get)
+                .filter(Node::keepsTasks)
+                .isPresent();
+    }
+
+    private static void stop(TickDraft draft, Service service, Place place, Task task) {
+        if (Restarter.returnsAfterInterruption(draft, draft.spec(service), task)) {
+            Replacement.suspend(draft, service, place, task::equals);
+        } else {
+            draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
+        }
+    }
+}
