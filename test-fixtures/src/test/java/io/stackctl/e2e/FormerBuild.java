@@ -17,8 +17,8 @@ final class FormerBuild {
     /** Version 1.1.0, which does not verify the bytes of a copy. */
     static final String FORMAT_9 = "34f3b21";
 
-    /** The latest release, 1.1.0, which writes log format 9. */
-    static final String PREVIOUS = FORMAT_9;
+    /** The latest release, 1.2.0, which writes log format 10. */
+    static final String PREVIOUS = "15e10af";
 
     private FormerBuild() {}
 

@@ -48,7 +48,8 @@ class ReleasedNodesTest {
         "b0a0f09, shop_db, false",
         "36f2c95, shop_db, true",
         "32895a6, shop_db, true",
-        "34f3b21, shop_db, true"
+        "34f3b21, shop_db, true",
+        "15e10af, shop_db, true"
     })
     void theStacksAreUnchangedAndTheirServicesFindTheirVolumes(String commit, String service, boolean hasProject)
             throws IOException {
@@ -87,7 +88,7 @@ class ReleasedNodesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"32895a6", "34f3b21"})
+    @ValueSource(strings = {"32895a6", "34f3b21", "15e10af"})
     void aBackupFileAndARepositoryBringBackTheData(String commit, @TempDir Path repository) throws IOException {
         var release = RELEASED.resolve(commit);
         Commands.require(
