@@ -85,6 +85,11 @@ public record StandbyGroup(
                 : policy.nodeWait();
     }
 
+    /** Why the standby's node lacks an image of the services; empty if none is known to be missing. */
+    public Optional<String> imageError() {
+        return standby().copy().flatMap(StandbyState.Copy::imageError);
+    }
+
     public boolean isBusy() {
         return volumes.stream().anyMatch(LocalVolume::hasTransferOrRestore);
     }

@@ -46,7 +46,8 @@ public final class StandbyOperations {
         }
         StandbyState before = group.get().standby();
         Instant dataAt = Collections.min(List.of(before.attempt().orElseThrow().startedAt(), now));
-        var copy = new StandbyState.Copy(id, job.to().value(), dataAt, false);
+        var copy = new StandbyState.Copy(id, job.to().value(), dataAt, false)
+                .withImageError(before.imageErrorOn(job.to().value()));
         // A successful copy does not show that the next switchover will succeed.
         Optional<StandbyState.Failure> failure =
                 StandbyWork.isDrained(state, group.get()) ? before.failureOf(Step.SWITCHOVER) : Optional.empty();
@@ -159,7 +160,7 @@ public final class StandbyOperations {
         return standby.withAttempt(Optional.empty()).withFailure(Optional.of(failure));
     }
 
-    private static String summary(String error) {
+    static String summary(String error) {
         int[] kept = TerminalText.singleLine(error)
                 .codePoints()
                 .limit(StandbyLimits.MAX_ERROR_LENGTH)

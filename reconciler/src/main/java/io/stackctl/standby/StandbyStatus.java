@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param group the volumes that fail over together, including this one
  * @param node the node of the newest complete copy
  * @param dataAt that copy has every write before this time
- * @param error why no copy can be made, or why the last step failed; empty if neither applies
+ * @param error why no copy can be made, why the last step failed, or why an image is missing; otherwise empty
  */
 public record StandbyStatus(
         String volume,
@@ -82,7 +82,9 @@ public record StandbyStatus(
                 automatic,
                 StandbyTargets.standbyNode(volume),
                 standby.copy().map(StandbyState.Copy::dataAt),
-                (promotionFailed || obstacle.isEmpty() ? failure : obstacle).orElse(""),
+                (promotionFailed || obstacle.isEmpty() ? failure : obstacle)
+                        .or(() -> standby.copy().flatMap(StandbyState.Copy::imageError))
+                        .orElse(""),
                 standby.lastFailover()
                         .map(last -> new Failover(
                                 new NodeId(last.from()), new NodeId(last.to()), last.dataAt(), last.at())));

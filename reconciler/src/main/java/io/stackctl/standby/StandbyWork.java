@@ -107,6 +107,7 @@ public final class StandbyWork {
             ClusterState state, StandbyTargets targets, StandbyGroup group, Instant now) {
         if (!canRead(state, group)
                 || !isDrained(state, group)
+                || group.imageError().isPresent()
                 || now.isBefore(group.retryAt(StandbyState.Step.SWITCHOVER))) {
             return Optional.empty();
         }

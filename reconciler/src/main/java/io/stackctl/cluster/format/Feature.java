@@ -54,7 +54,9 @@ public enum Feature {
     VOLUME_PRESENCE_CHECKS(10),
 
     /** Includes the final copy from a node whose engine is down. */
-    HOST_SHUTDOWNS(11);
+    HOST_SHUTDOWNS(11),
+    /** A node pulls the images of a service before it has a task of it. */
+    IMAGE_PREFETCH(11);
 
     private final int format;
 

@@ -43,8 +43,17 @@ public record StandbyState(
      * @param id shared by the volumes that were copied at the same instant
      * @param dataAt the copy has every write before this time
      * @param outdated whether the volume has been restored, imported or moved since, or the copy was found missing or damaged
+     * @param imageError present if the node lacks an image of the group's services
      */
-    public record Copy(String id, String node, Instant dataAt, boolean outdated) {}
+    public record Copy(String id, String node, Instant dataAt, boolean outdated, Optional<String> imageError) {
+        public Copy(String id, String node, Instant dataAt, boolean outdated) {
+            this(id, node, dataAt, outdated, Optional.empty());
+        }
+
+        public Copy withImageError(Optional<String> other) {
+            return new Copy(id, node, dataAt, outdated, other);
+        }
+    }
 
     /** The copy that is being made. No other may be recorded. */
     public record Attempt(String id, String node, Instant startedAt) {}
@@ -164,6 +173,10 @@ public record StandbyState(
     /** A failed copy also delays a switchover, which needs the same nodes. Nothing else delays another kind of step. */
     public Optional<Failure> failureDelaying(Step step) {
         return failure.filter(last -> last.step() == step || (last.step() == Step.COPY && step == Step.SWITCHOVER));
+    }
+
+    public Optional<String> imageErrorOn(String node) {
+        return copy.filter(_ -> hasCopyOn(node)).flatMap(Copy::imageError);
     }
 
     public boolean hasCopyOn(String node) {

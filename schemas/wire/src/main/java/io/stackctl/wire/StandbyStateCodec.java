@@ -8,6 +8,7 @@ import io.stackctl.wire.proto.StoredStandbyFailoverMessage;
 import io.stackctl.wire.proto.StoredStandbyFailureMessage;
 import io.stackctl.wire.proto.StoredStandbyPromotionMessage;
 import io.stackctl.wire.proto.StoredStandbyStepMessage;
+import java.util.Optional;
 
 /** Converts the stored state of a standby to and from its message. */
 final class StandbyStateCodec {
@@ -24,6 +25,9 @@ final class StandbyStateCodec {
                         .setNode(copy.node())
                         .setDataAt(Scalars.toMessage(copy.dataAt()))
                         .setOutdated(copy.outdated())));
+        standby.copy()
+                .flatMap(StandbyState.Copy::imageError)
+                .ifPresent(error -> message.getCopyBuilder().setImageError(error));
         standby.attempt()
                 .ifPresent(attempt -> message.setAttempt(StoredStandbyAttemptMessage.newBuilder()
                         .setId(attempt.id())
@@ -70,7 +74,11 @@ final class StandbyStateCodec {
 
     private static StandbyState.Copy copy(StoredStandbyCopyMessage message) throws DecodeException {
         return new StandbyState.Copy(
-                message.getId(), message.getNode(), Scalars.fromMessage(message.getDataAt()), message.getOutdated());
+                message.getId(),
+                message.getNode(),
+                Scalars.fromMessage(message.getDataAt()),
+                message.getOutdated(),
+                message.hasImageError() ? Optional.of(message.getImageError()) : Optional.empty());
     }
 
     private static StandbyState.Attempt attempt(StoredStandbyAttemptMessage message) throws DecodeException {
