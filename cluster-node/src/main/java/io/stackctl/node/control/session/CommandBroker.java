@@ -22,11 +22,23 @@ public final class CommandBroker {
      * A command for which the node has not opened its stream yet.
      *
      * @param node the only node that may open the stream
+     * @param image the image that the node may download while the command runs
      */
-    private record PendingCommand(NodeId node, NodeCallback callback) {}
+    private record PendingCommand(NodeId node, NodeCallback callback, Optional<String> image) {}
 
     public void expect(String request, NodeId node, NodeCallback callback) {
-        pendingCommands.put(request, new PendingCommand(node, callback));
+        expect(request, node, callback, Optional.empty());
+    }
+
+    public void expect(String request, NodeId node, NodeCallback callback, Optional<String> image) {
+        pendingCommands.put(request, new PendingCommand(node, callback, image));
+    }
+
+    /** Whether a command in progress asks the node to get the image. */
+    public boolean isPrefetching(NodeId node, String image) {
+        return pendingCommands.values().stream()
+                .anyMatch(command ->
+                        command.node().equals(node) && command.image().equals(Optional.of(image)));
     }
 
     public void forget(String request) {
