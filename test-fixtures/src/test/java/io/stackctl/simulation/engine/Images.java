@@ -14,6 +14,9 @@ public final class Images {
 
     static final String FAILS_ON = "fails-on:";
 
+    /** Followed by the only node that can get the image. */
+    private static final String ONLY_ON = "only-on:";
+
     private Images() {}
 
     /** The name that decides how containers of the spec behave. */
@@ -27,6 +30,9 @@ public final class Images {
     /** As {@link #behavior(ServiceSpec)}, but {@code fails-on:NODE} is broken on that node and good on the others. */
     static String behavior(ServiceSpec spec, NodeId node) {
         String name = behavior(spec);
+        if (name.startsWith(ONLY_ON)) {
+            return name.equals(ONLY_ON + node.value()) ? "good" : "missing";
+        }
         if (!name.startsWith(FAILS_ON)) {
             return name;
         }
