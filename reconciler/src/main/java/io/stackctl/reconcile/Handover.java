@@ -27,7 +27,10 @@ final class Handover {
         }
         var next = staying.getLast();
         for (var old : staying.subList(0, staying.size() - 1)) {
-            if (next.alive() && canStopOld(draft, service, old, next) && gate.allowsHandover(old, next)) {
+            if (next.alive()
+                    && canStopOld(draft, service, old, next)
+                    && gate.allowsHandover(old, next)
+                    && !NamespaceJoins.holdsMove(draft, service, old, next)) {
                 draft.put(TaskShutdown.begin(draft, old, Desired.SHUTDOWN));
             }
         }

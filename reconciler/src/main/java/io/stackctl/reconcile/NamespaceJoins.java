@@ -7,6 +7,8 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.release.Release;
+import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.Colocation;
@@ -69,6 +71,67 @@ final class NamespaceJoins implements Stage {
             }
         }
         return false;
+    }
+
+    /**
+     * Whether a task must stay, because a service that shares namespaces with it is not prepared on its next node. Joining
+     * tasks stop with their owner, and cannot start without it.
+     */
+    static boolean holdsMove(TickDraft draft, Service service, Task old, Task next) {
+        if (next.node().isEmpty() || next.node().equals(old.node()) || !Replacement.isServing(draft, old)) {
+            return false;
+        }
+        boolean holds =
+                sharingNamespaces(draft, service).stream().anyMatch(other -> isPreparingMove(draft, other, old, next));
+        if (holds) {
+            draft.keepAwake(service); // A change to the other service's tasks does not trigger an examination.
+        }
+        return holds;
+    }
+
+    /** The other services that are connected to this one by joins, transitively. */
+    private static List<Service> sharingNamespaces(TickDraft draft, Service service) {
+        List<Service> siblings = Release.of(draft.state(), service).stream()
+                .flatMap(Release::services)
+                .toList();
+        var found = new ArrayList<>(List.of(service));
+        for (int index = 0; index < found.size(); index++) {
+            Service member = found.get(index);
+            for (Service other : siblings) {
+                if ((joins(draft, other, member) || joins(draft, member, other)) && !found.contains(other)) {
+                    found.add(other);
+                }
+            }
+        }
+        return found.subList(1, found.size());
+    }
+
+    private static boolean joins(TickDraft draft, Service service, Service owner) {
+        return SharedNamespaces.joins(draft.spec(service), draft.spec(owner));
+    }
+
+    /** One prepared task shows that the node has the image. The other slots may wait until it runs, which needs the owner. */
+    private static boolean isPreparingMove(TickDraft draft, Service service, Task old, Task next) {
+        List<Place> places = Place.all(draft.state().tasks().of(service.id()));
+        boolean prepared = places.stream()
+                .map(Place::newest)
+                .anyMatch(task -> task.alive()
+                        && task.node().equals(next.node())
+                        && task.phase().compareTo(Phase.READY) >= 0);
+        return !prepared && places.stream().anyMatch(place -> awaitsPreparation(place, old, next));
+    }
+
+    private static boolean awaitsPreparation(Place place, Task old, Task next) {
+        Task replacement = place.newest();
+        boolean stillOnOldNode = place.occupants().stream()
+                .anyMatch(task -> !task.equals(replacement) && task.node().equals(old.node()));
+        if (!stillOnOldNode) {
+            return false;
+        }
+        if (replacement.phase() == Phase.REJECTED) {
+            return replacement.node().equals(next.node()); // Its next attempt may not exist yet.
+        }
+        return replacement.phase().compareTo(Phase.READY) < 0 && !SlotAvailability.lacksNode(replacement);
     }
 
     /** Why the task may not start yet; empty if it may. */

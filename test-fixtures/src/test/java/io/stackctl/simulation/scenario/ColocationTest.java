@@ -14,6 +14,7 @@ import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import io.stackctl.simulation.operator.StackFile;
 import io.stackctl.volume.VolumeScheduler;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -113,6 +114,24 @@ class ColocationTest {
 
         assertThat(nodes("vpn", "web")).hasSize(1).doesNotContain(home);
         assertThat(ids("web")).hasSize(2);
+    }
+
+    @Test
+    void servicesThatShareNamespacesStayOnADrainedNodeUntilAllHaveTheirImages() {
+        converges(VPN);
+        var home = nodes("vpn").getFirst();
+        String sidecar = "log %s replicas=1 with=vpn joins=vpn";
+        converges(VPN, WEB, sidecar.formatted("only-on:" + home));
+        var joiners = ids("web");
+
+        steps.accepted(new OperatorCommand.Drain(number(home), true));
+        steps.world.settle(Duration.ofMinutes(1));
+        assertThat(ids("web")).hasSize(2).isEqualTo(joiners);
+        assertThat(nodes("log")).containsExactly(home);
+
+        converges(VPN, WEB, sidecar.formatted("good:3"));
+        steps.scenario.comesToRest();
+        assertThat(nodes("vpn", "web", "log")).hasSize(1).doesNotContain(home);
     }
 
     @Test
