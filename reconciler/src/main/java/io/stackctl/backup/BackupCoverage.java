@@ -7,7 +7,9 @@ import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.OwningStack;
+import io.stackctl.cluster.Task;
 import io.stackctl.storage.SharedStorage;
+import io.stackctl.volume.VolumeOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +64,18 @@ public final class BackupCoverage {
             return List.of();
         }
         return gaps(state, new BackupSources(state)).stream()
-                .filter(gap -> gap.reason().needsAttention())
+                .filter(gap -> gap.reason().needsAttention() && !hasOnlyReplacedWriters(state, gap))
                 .toList();
+    }
+
+    /** A node that returns after a failover is up before it has reported the end of the tasks that were replaced. */
+    private static boolean hasOnlyReplacedWriters(ClusterState state, CoverageGap gap) {
+        if (gap.reason() != Reason.OLD_COPY) {
+            return false;
+        }
+        List<Task> tasks =
+                VolumeOperations.tasks(state, gap.name(), gap.nodes()::contains).toList();
+        return !tasks.isEmpty() && tasks.stream().noneMatch(Task::occupiesSlot);
     }
 
     public static Optional<String> writableRepository(ClusterState state) {

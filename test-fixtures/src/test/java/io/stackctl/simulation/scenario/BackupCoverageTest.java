@@ -10,7 +10,11 @@ import io.stackctl.backup.UpcomingRelease;
 import io.stackctl.backup.VolumeCopy;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Task;
 import io.stackctl.simulation.operator.DataLedger;
 import io.stackctl.simulation.operator.OperatorScenario;
 import java.util.List;
@@ -53,6 +57,21 @@ class BackupCoverageTest {
                 .containsExactly("/srv/a host-path", "a_cache disposable", "a_logs not-created");
         assertThat(BackupCoverage.warnings(state())).map(CoverageGap::reason).containsExactly(Reason.HOST_PATH);
         assertThat(BackupCoverage.warnings(steps.world.state)).isEmpty();
+    }
+
+    @Test
+    void aReplacedTaskOfANodeThatHasJustReturnedIsNoWarning() {
+        steps.deploy("db good:1 replicas=1 volume=data");
+        Task task = steps.world.tasks().getFirst();
+        LocalVolume volume = state().volumes().get("a_data").orElseThrow();
+        ClusterState failedOver =
+                state().with(new Change.PutVolume(volume.retiredOn(task.node().orElseThrow())));
+        assertThat(BackupCoverage.warnings(failedOver)).map(CoverageGap::reason).containsExactly(Reason.OLD_COPY);
+
+        Task replaced = task.serving(Serving.OUT).withDesiredState(Desired.SHUTDOWN);
+
+        assertThat(BackupCoverage.warnings(failedOver.with(new Change.PutTask(replaced))))
+                .isEmpty();
     }
 
     private ClusterState state() {
