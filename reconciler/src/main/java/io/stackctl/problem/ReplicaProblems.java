@@ -233,7 +233,7 @@ final class ReplicaProblems {
     }
 
     private String describe(Task task) {
-        return "task " + task.slot().suffix() + ": " + cause(task);
+        return "task " + TaskProblems.slotName(state, task) + ": " + cause(task);
     }
 
     private String cause(Task task) {

@@ -17,6 +17,7 @@ import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeReasons;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -48,6 +49,13 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
         return Remedy.run("find the cause with", "service", "ps", "--no-trunc", service.name());
     }
 
+    /** Follows "task" or "run", as in {@code task 2} and {@code task on node1}. */
+    static String slotName(ClusterState state, Task task) {
+        return task.slot() instanceof Slot.OnNode(var node)
+                ? "on " + VolumeReasons.name(state, node)
+                : task.slot().suffix();
+    }
+
     private static boolean isMonitored(ClusterState state, Service service) {
         if (service.removing() || service.stopped() || service.preDeploy()) {
             return false;
@@ -74,7 +82,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             add(
                     found,
                     ProblemKind.JOB_FAILED,
-                    "run " + failed.slot().suffix() + " failed: " + TaskFailureCause.withoutProbeOutput(failed));
+                    "run " + slotName(state, failed) + " failed: " + TaskFailureCause.withoutProbeOutput(failed));
         }
     }
 
@@ -84,7 +92,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             Task task = ServiceVerdict.currentTask(place);
             Optional<String> problem = describeProblem(place, task);
             if (problem.isPresent()) {
-                add(found, ProblemKind.CRASH_LOOP, "task " + task.slot().suffix() + " " + problem.get());
+                add(found, ProblemKind.CRASH_LOOP, "task " + slotName(state, task) + " " + problem.get());
                 return;
             }
             if (isStillRecovering(task) || hasFailedPermanently(task)) {

@@ -87,6 +87,22 @@ class ProblemsTest {
     }
 
     @Test
+    void aGlobalTaskIsNamedByItsNodesHostname() {
+        steps.deploy("agent broken:1 GLOBAL");
+        world.settle(Duration.ofMinutes(5));
+        String hostname = world.state
+                .nodes()
+                .values()
+                .findFirst()
+                .orElseThrow()
+                .description()
+                .hostname();
+
+        assertThat(Problems.of(world.state, world.now).active())
+                .anyMatch(problem -> problem.message().contains("task on " + hostname));
+    }
+
+    @Test
     void aFailureIsReportedWhenOnlyOneRevisionIsKept() {
         steps.deploy("web good:1 rolls-back");
         steps.accepted(new OperatorCommand.Deploy(
