@@ -1,11 +1,15 @@
 package io.stackctl.standby;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
 
 /** The sentences that events, problems and refusals share. */
 public final class StandbyText {
@@ -22,6 +26,22 @@ public final class StandbyText {
                 + VolumeReasons.name(state, new NodeId(failover.to())) + " with the data from "
                 + time(failover.dataAt())
                 + "; later writes may be only in the old copy on " + from;
+    }
+
+    /** How to get the writes that a failover from the node has left behind. */
+    public static String readOldCopy(ClusterState state, List<String> volumes, NodeId from) {
+        Optional<Node> node = state.nodes().get(from);
+        if (node.isEmpty()) {
+            return "to read the later writes, copy " + String.join(", ", volumes)
+                    + " from the Docker volumes of the removed node's host";
+        }
+        String when = node.get().status().state() == Node.State.DOWN ? " when the old node is back" : "";
+        String first = volumes.getFirst();
+        String others = volumes.size() == 1
+                ? ""
+                : ", and the same for " + String.join(", ", volumes.subList(1, volumes.size()));
+        return "to read the later writes" + when + ", run stackctl volume export --node "
+                + VolumeRemedies.nodeArgument(state, from) + " -o " + first + ".tar " + first + others;
     }
 
     static String cannotRun(ClusterState state, NodeId node) {

@@ -120,7 +120,7 @@ class StandbyFailoverTest {
         assertThat(remedies(ProblemKind.VOLUME_FAILOVER))
                 .singleElement()
                 .asString()
-                .contains("node is back");
+                .containsSubsequence("node is back", "volume export", "volume rm");
         assertThat(remedies(ProblemKind.NODE_DOWN)).singleElement().asString().contains("node add --replace");
     }
 

@@ -11,7 +11,9 @@ import io.stackctl.standby.FinalCopies;
 import io.stackctl.standby.StandbyGroups;
 import io.stackctl.standby.StandbyOperations;
 import io.stackctl.standby.StandbyStatus;
+import io.stackctl.standby.StandbyText;
 import io.stackctl.storage.VolumeRemedies;
+import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.PromoteVolumeRequest;
 import io.stackctl.wire.retry.Deadline;
@@ -61,6 +63,11 @@ record ManualPromotion(Publisher publisher, ControlLoop loop, ClientProgress cli
         client.reportCommitted("Promoted the standby of " + String.join(", ", volumes) + " on node "
                 + VolumeReasons.name(after, target) + ", with the data of "
                 + copy.dataAt().truncatedTo(ChronoUnit.SECONDS));
+        NodeId source = original.nodes().first();
+        boolean disappeared = VolumeOperations.nodesWaitingFor(before, name).contains(source);
+        if (!disappeared) {
+            client.warn("the old copy is kept; " + StandbyText.readOldCopy(after, volumes, source));
+        }
         if (volumes.size() < group.size()) {
             throw Refusals.refused(group.stream()
                     .filter(other -> !volumes.contains(other))
@@ -68,7 +75,7 @@ record ManualPromotion(Publisher publisher, ControlLoop loop, ClientProgress cli
                     .collect(Collectors.joining("\n")));
         }
         var affected = new AffectedServices(publisher, client, target);
-        affected.find(before, volumes, original.nodes().first());
+        affected.find(before, volumes, source);
         if (!request.getDetach()) {
             affected.awaitRunning();
         }

@@ -65,7 +65,8 @@ final class LeftoverChecks {
                 CHECK,
                 "node " + node.description().hostname() + " is low on disk space and keeps earlier data in " + named
                         + more,
-                "deleting a copy gives up any data that only it has; if you no longer need one: stackctl volume rm --node "
-                        + id + " VOLUME"));
+                "deleting a copy gives up any data that only it has; to read one: stackctl volume export --node " + id
+                        + " -o old.tar VOLUME; if you no longer need one: stackctl volume rm --node " + id
+                        + " VOLUME"));
     }
 }
