@@ -4,6 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.standby.PromotionRules;
 import io.stackctl.standby.StandbyGroup;
@@ -13,6 +14,7 @@ import io.stackctl.standby.StandbyStatus;
 import io.stackctl.standby.StandbyTargets;
 import io.stackctl.standby.StandbyText;
 import io.stackctl.storage.VolumeRemedies;
+import io.stackctl.volume.VolumeReasons;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -113,6 +115,9 @@ final class StandbyProblems {
             return Optional.of("has a stale standby, with the data from "
                     + StandbyText.time(standby.copy().get().dataAt()) + error);
         }
+        if (group.imageError().isPresent()) {
+            return Optional.of("has a standby, but " + group.imageError().get());
+        }
         if (standby.failureOf(StandbyState.Step.SWITCHOVER).isPresent()) {
             return Optional.of("could not move from its drained node to its standby" + error);
         }
@@ -126,7 +131,22 @@ final class StandbyProblems {
                 .isPresent()) {
             return Optional.of("has no standby yet: its first copy takes longer than max_age");
         }
-        return group.whyNotAutomatic().map(cause -> "cannot fail over automatically: " + cause);
+        return group.whyNotAutomatic()
+                .map(cause -> "cannot fail over automatically: " + cause)
+                .or(() -> outdatedDaemon(standby));
+    }
+
+    /** Reported only once the managers are upgraded, because an older leader would announce the end of the problem. */
+    private Optional<String> outdatedDaemon(StandbyState standby) {
+        if (!Feature.IMAGE_PREFETCH.existsIn(state.settings().format())) {
+            return Optional.empty();
+        }
+        return standby.copy()
+                .flatMap(copy -> state.nodes().get(new NodeId(copy.node())))
+                .filter(node ->
+                        !Feature.IMAGE_PREFETCH.existsIn(node.description().maxLogFormat()))
+                .map(node -> "has its standby on node " + VolumeReasons.name(state, node.id())
+                        + ", whose daemon is too old to pull images before a failover");
     }
 
     private static Problem problem(StandbyGroup group, Problem.Severity severity, String text, Remedy remedy) {

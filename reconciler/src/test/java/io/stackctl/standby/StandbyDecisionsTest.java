@@ -24,7 +24,11 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.problem.Problem;
+import io.stackctl.problem.ProblemKind;
+import io.stackctl.problem.Problems;
 import io.stackctl.schedule.Nodes;
 import io.stackctl.schedule.Specs;
 import io.stackctl.spec.Immutable;
@@ -109,6 +113,42 @@ class StandbyDecisionsTest {
     }
 
     @Test
+    void aMissingImageHoldsBackASwitchoverButNeitherCopiesNorAFailover() {
+        upgradeManagers();
+        apply(new Change.PutNode(Nodes.reading(node(B), Feature.IMAGE_PREFETCH.format())));
+        apply(new Change.PutNode(node(A).with(Node.Availability.DRAIN, START)));
+        accept(GroupImages.recordCheck(state, "data", B, Optional.of("no image")));
+
+        Instant later = START.plusSeconds(60);
+        var job = StandbyWork.dueCopies(state, later).getFirst();
+        accept(StandbyOperations.beginCopy(state, job, "next", later));
+        accept(StandbyOperations.recordCopy(state, job, "next", later));
+        assertThat(StandbyWork.dueSwitchovers(state, later)).isEmpty();
+        assertThat(standbyProblems()).singleElement().asString().endsWith("no image");
+        ClusterState drained = state;
+        lose(A);
+        assertThat(againstAutomatic(later)).isEmpty();
+
+        state = drained;
+        accept(GroupImages.recordCheck(state, "data", B, Optional.empty()));
+        assertThat(StandbyWork.dueSwitchovers(state, later)).hasSize(1);
+        assertThat(standbyProblems()).noneMatch(message -> message.contains("image"));
+    }
+
+    @Test
+    void anOlderNodeIsReportedOnceTheManagersAreUpgraded() {
+        var manual = Map.of(StandbyPolicy.LABEL + "/data", "interval=60s; failover=manual");
+        apply(new Change.PutSpec(
+                new SpecKey(SERVICE, VERSION), Specs.localVolume("data").withLabels(Immutable.sorted(manual))));
+        accept(GroupImages.recordCheck(state, "data", B, Optional.of("older managers cannot store this")));
+        assertThat(standbyProblems()).isEmpty();
+
+        upgradeManagers();
+
+        assertThat(standbyProblems()).singleElement().asString().contains("too old to pull");
+    }
+
+    @Test
     void aCopyStopsAgingWhenTheSourceIsLost() {
         lose(A);
         store(COPIED.withSourceLostAt(Optional.of(START.plusSeconds(300))));
@@ -172,6 +212,21 @@ class StandbyDecisionsTest {
         var group = StandbyGroups.located(state).getFirst();
         return PromotionRules.againstAutomatic(state, new StandbyTargets(state), group, now)
                 .orElse("");
+    }
+
+    private void upgradeManagers() {
+        apply(new Change.PutSettings(state.settings().withFormat(Feature.IMAGE_PREFETCH.format())));
+    }
+
+    private void accept(Outcome outcome) {
+        ((Outcome.Accepted) outcome).changes().forEach(this::apply);
+    }
+
+    private List<String> standbyProblems() {
+        return Problems.of(state, START).active().stream()
+                .filter(problem -> problem.kind() == ProblemKind.STANDBY)
+                .map(Problem::message)
+                .toList();
     }
 
     private Outcome promote(boolean force) {

@@ -78,6 +78,21 @@ class BackupRemediesTest {
     }
 
     @Test
+    void aRestoreToANodeWithoutTheImageNeedsAStoppedService() throws IOException {
+        backUpOn(a);
+        b.join(a, "worker");
+        a.good(shop("", SCHEDULED, SCHEDULED));
+        a.good("backup now shop");
+        b.daemon.engine().removeImage("app:1");
+        b.daemon.engine().failPulls();
+
+        assertThat(a.refused("backup restore --node b shop")).contains("lacks an image", "stopped no service");
+        a.unblock("backup restore --node b shop", "stop");
+
+        assertThat(b.volumes.read("shop_data")).isEqualTo("unsaved");
+    }
+
+    @Test
     void aRepositoryIsAddedMadeWritableAndGivenASchedule() throws IOException {
         String deploy = shop("", SCHEDULED, "");
         String add = "backup repository add";

@@ -49,6 +49,8 @@ public final class IdleRuntime implements ContainerRuntime {
     private final Map<String, ContainerDefinition> definitions = new ConcurrentHashMap<>();
     private final MemoryImages stored = new MemoryImages();
     private final Set<String> rateLimited = ConcurrentHashMap.newKeySet();
+    private final Set<String> absent = ConcurrentHashMap.newKeySet();
+    private volatile Registry registry = _ -> {};
     private volatile Runnable onLookUp = () -> {};
     private volatile boolean silent;
     private volatile boolean refusesStops;
@@ -65,6 +67,26 @@ public final class IdleRuntime implements ContainerRuntime {
     interface Program {
         /** Returns the container's output if it crashes. */
         Optional<String> prepare(ContainerDefinition container) throws RuntimeFailure;
+    }
+
+    /** Serves a pull by returning. */
+    interface Registry {
+        void serve(Optional<RegistryLogin> login) throws RuntimeFailure;
+    }
+
+    void useRegistry(Registry next) {
+        registry = next;
+    }
+
+    void failPulls() {
+        useRegistry(_ -> {
+            throw new RuntimeFailure(RuntimeFailure.Kind.NOT_FOUND, "the registry is down");
+        });
+    }
+
+    /** Removes a registry image from this engine until it is pulled. */
+    void removeImage(String image) {
+        absent.add(image);
     }
 
     /** Makes the registry refuse to resolve the image. */
@@ -168,7 +190,7 @@ public final class IdleRuntime implements ContainerRuntime {
     public Optional<LocalImage> image(String reference) {
         boolean present = StoredReference.parse(reference)
                 .map(image -> stored.names().contains(image.engineName()))
-                .orElse(true);
+                .orElseGet(() -> !absent.contains(reference));
         return present ? Optional.of(new LocalImage(reference, List.of())) : Optional.empty();
     }
 
@@ -183,7 +205,10 @@ public final class IdleRuntime implements ContainerRuntime {
     }
 
     @Override
-    public void pull(String reference, Optional<RegistryLogin> login) {}
+    public void pull(String reference, Optional<RegistryLogin> login) throws RuntimeFailure {
+        registry.serve(login);
+        absent.remove(reference);
+    }
 
     @Override
     public void ensureNetwork(NetworkAssignment network) {

@@ -247,8 +247,8 @@ class ImageReplicationTest {
         }
     }
 
-    private static ImageClient.UploadResult push(
-            LocalDaemon via, String stack, String name, boolean tag, RandomImage image) throws Exception {
+    static ImageClient.UploadResult push(LocalDaemon via, String stack, String name, boolean tag, RandomImage image)
+            throws Exception {
         try (var client = connect(via)) {
             return client.images().push(new ImageClient.Upload(stack, name, tag, List.of(image.config()), true), image);
         }

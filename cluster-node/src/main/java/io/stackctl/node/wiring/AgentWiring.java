@@ -1,6 +1,7 @@
 package io.stackctl.node.wiring;
 
 import io.stackctl.node.agent.AgentFeatures;
+import io.stackctl.node.agent.task.ImagePrefetch;
 import io.stackctl.node.backup.agent.BackupCommands;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.image.agent.NodeImages;
@@ -16,7 +17,9 @@ public record AgentWiring(DirectTransfers transfers) implements AgentFeatures.Fa
         var mirrors = new MirrorCache();
         var syncs = new SyncCommands(agent.node(), agent.runtime(), agent.volumes(), transfers, mirrors);
         var backups = new BackupCommands(agent.runtime(), agent.volumes(), agent.processes(), mirrors);
-        var volumes = new VolumeCommands(agent.link(), agent.runtime(), agent.volumes(), transfers, backups, syncs);
+        var prefetch = new ImagePrefetch(agent.runtime(), agent.images());
+        var volumes =
+                new VolumeCommands(agent.link(), agent.runtime(), agent.volumes(), transfers, backups, syncs, prefetch);
         return new AgentFeatures(new NodeImages(agent), volumes, Restic::version);
     }
 }

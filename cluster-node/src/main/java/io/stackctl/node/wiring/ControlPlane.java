@@ -188,8 +188,8 @@ public final class ControlPlane implements AutoCloseable {
         this.notifier = new Notifier(publisher::state, loop, problems);
         this.trustRules = new TrustRuleService(publisher, loop);
         this.tokens = new TokenExchangeService(publisher, loop, elected, certificates, InstantSource.system());
-        this.images = imageDirectory.map(
-                directory -> new ImageStorage(directory, peers, loop, publisher::state, this::freshState));
+        this.images = imageDirectory.map(directory ->
+                new ImageStorage(directory, peers, loop, publisher::state, this::freshState, commandBroker));
         this.forwarding = new Forwarding(
                 self,
                 loop::isLeader,

@@ -115,6 +115,16 @@ class PullPolicyTest {
     }
 
     @Test
+    void alwaysNeedsNoRegistryForADigestThatIsThere() {
+        String pinned = "local:1@sha256:" + "b".repeat(64);
+        bench.engine.addImage(pinned);
+
+        follow("t1", pinned, PullPolicy.ALWAYS);
+
+        bench.await("t1", Phase.RUNNING);
+    }
+
+    @Test
     void neverRunsAnImageThatIsThere() {
         bench.engine.hold(Verb.PULL);
         follow("t1", "app:1", PullPolicy.NEVER);

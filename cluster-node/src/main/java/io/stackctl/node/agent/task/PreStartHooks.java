@@ -14,6 +14,7 @@ import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Hooks;
 import io.stackctl.spec.Hooks.Hook;
 import io.stackctl.spec.NewService;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.TaskAssignment;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ final class PreStartHooks {
     private final TaskRunnerContext context;
     private final Runnable signal;
     private Optional<Images.Pull> pull = Optional.empty();
+    private int imagesPulled;
 
     /** {@code signal} is called when the status of a pull changes. */
     PreStartHooks(TaskRunnerContext context, Runnable signal) {
@@ -60,6 +62,23 @@ final class PreStartHooks {
             }
         }
         return Optional.empty();
+    }
+
+    /** Pulls the hooks' images in turn. Returns what the task waits for; empty once the node has them all. */
+    Optional<String> pullImages(TaskAssignment task) throws RuntimeFailure {
+        List<String> images = images(task.spec());
+        for (; imagesPulled < images.size(); imagesPulled++) {
+            if (!hasImage(task, images.get(imagesPulled))) {
+                return pull.map(Images.Pull::message);
+            }
+        }
+        return Optional.empty();
+    }
+
+    static List<String> images(ServiceSpec spec) {
+        return spec.container().command().hooks().preStart().stream()
+                .flatMap(hook -> hook.image().stream())
+                .toList();
     }
 
     /** Removes the hooks' containers, and kills a hook that is still running. */
@@ -111,10 +130,10 @@ final class PreStartHooks {
                 pull = Optional.of(started);
                 return false;
             }
-            new ScopeCheck(context, task).recordAccess(image);
+            ImageAccess.of(context, task).recordAccess(image);
         }
         if (context.images().isPresent(image)) {
-            new ScopeCheck(context, task).checkImage(image);
+            ImageAccess.of(context, task).checkImage(image);
             return true;
         }
         pull = Optional.of(context.images()

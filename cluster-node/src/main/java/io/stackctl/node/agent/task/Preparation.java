@@ -9,6 +9,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.mount.SecretFiles.PlacementResult;
+import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.StoredReference;
@@ -27,6 +28,7 @@ import java.util.Optional;
 final class Preparation {
     private final TaskRunnerContext context;
     private final Runnable signal;
+    private final PreStartHooks hooks;
     private Optional<Images.Pull> pull = Optional.empty();
     private boolean pulled;
 
@@ -41,6 +43,7 @@ final class Preparation {
     Preparation(TaskRunnerContext context, Runnable signal) {
         this.context = context;
         this.signal = signal;
+        this.hooks = new PreStartHooks(context, signal);
     }
 
     /** The result of a step. */
@@ -70,11 +73,13 @@ final class Preparation {
             context.networks().ensure(network.get());
             networks.add(network.get());
         }
-        var container = task.spec().container();
-        // Ignore the pull policy for an image that the managers store: it never changes and is in no registry.
-        var policy = StoredReference.parse(container.image()).isPresent() ? PullPolicy.MISSING : container.pull();
-        if (!imageReady(task, policy)) {
+        if (!imageReady(task, pullPolicy(task.spec().container()))) {
             return new Progress.Waiting(pull.orElseThrow().message());
+        }
+        // The task that this one replaces may stop as soon as this one is prepared.
+        Optional<String> hookPull = hooks.pullImages(task);
+        if (hookPull.isPresent()) {
+            return new Progress.Waiting(hookPull.get());
         }
         if (!largeFilesReady(task)) {
             return new Progress.Waiting("downloading the project's files");
@@ -162,20 +167,31 @@ final class Preparation {
         return true;
     }
 
+    /** A stored image is in no registry. With a digest, "always" could only pull what the node already has. */
+    static PullPolicy pullPolicy(ContainerSpec container) {
+        boolean stored = StoredReference.parse(container.image()).isPresent();
+        boolean repeatsPull =
+                container.pull() == PullPolicy.ALWAYS && container.image().contains("@");
+        return stored || repeatsPull ? PullPolicy.MISSING : container.pull();
+    }
+
+    static RuntimeFailure neverPulled(String image) {
+        return new RuntimeFailure(
+                Kind.REFUSED, "image " + image + " is not on this node, and the pull policy is never");
+    }
+
     private boolean imageReady(TaskAssignment task, PullPolicy policy) throws RuntimeFailure {
         var service = task.key().service();
         var image = task.spec().container().image();
         if (pull.isPresent()) {
             var started = pull.get();
             pull = Optional.empty();
-            if (started.rateLimited() && image.contains("@") && context.images().isPresent(image)) {
-                // With a digest, even the policy "always" could only pull what the node already has.
-                context.images().release(task.key());
-            } else if (!started.done()) {
+            if (!started.done()) {
                 pull = Optional.of(started);
                 return false;
-            } else if (!refreshing) {
-                new ScopeCheck(context, task).recordAccess(image);
+            }
+            if (!refreshing) {
+                ImageAccess.of(context, task).recordAccess(image);
             }
             pulled = true;
         }
@@ -184,8 +200,7 @@ final class Preparation {
             return pulled || policy != PullPolicy.MISSING || !startRefresh(task, image);
         }
         if (policy == PullPolicy.NEVER) {
-            throw new RuntimeFailure(
-                    Kind.REFUSED, "image " + image + " is not on this node, and the pull policy is never");
+            throw neverPulled(image);
         }
         pull = Optional.of(
                 context.images().pull(task, image, context.credentials().find(service, image), signal));

@@ -17,6 +17,7 @@ import io.stackctl.node.volume.manager.MissingSourceCheck;
 import io.stackctl.node.volume.manager.NodeCall;
 import io.stackctl.node.volume.manager.NodeCopies;
 import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.node.volume.manager.SuccessorImages;
 import io.stackctl.node.volume.manager.VolumeListing;
 import io.stackctl.node.volume.manager.VolumeNodes;
 import io.stackctl.spec.Namespace;
@@ -99,11 +100,14 @@ record RestoreRunner(
         try {
             Downloads downloads = downloads(snapshots, skipSpaceCheck);
             try {
+                pullImages();
                 stage(
                         downloads,
                         0,
                         () -> Objects.requireNonNull(currentGuard.get()).check(),
                         calls);
+                // A deploy or a prune may have happened during the download.
+                pullImages();
             } catch (StatusException failure) {
                 throw failure.getStatus()
                         .withDescription(
@@ -131,6 +135,13 @@ record RestoreRunner(
 
         } finally {
             calls.forEach(NodeCall::close);
+        }
+    }
+
+    private void pullImages() throws StatusException, InterruptedException {
+        for (PlannedRestore planned : restores) {
+            new SuccessorImages(operation.state(), nodes, planned.node(), operation)
+                    .pull(List.of(planned.volume()), planned.restore().from(), operation::reportStep);
         }
     }
 

@@ -7,6 +7,7 @@ import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.FairLimit;
 import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.text.ImageName;
@@ -174,7 +175,13 @@ public final class Images {
      * a new message or has ended, until the task is released.
      */
     public Pull pull(TaskAssignment task, String reference, Optional<RegistryLogin> credentials, Runnable onChange) {
-        return startOrJoin(new PullKey(reference, credentials, false), task, onChange);
+        return pull(task.key(), task.spec(), reference, credentials, onChange);
+    }
+
+    /** The same for a task that is not assigned to this node yet. */
+    public Pull pull(
+            TaskKey task, ServiceSpec spec, String reference, Optional<RegistryLogin> credentials, Runnable onChange) {
+        return startOrJoin(new PullKey(reference, credentials, false), task, spec, onChange);
     }
 
     /**
@@ -192,7 +199,8 @@ public final class Images {
             if (last != null && System.nanoTime() - last < RegistryLimits.MIN_LOOKUP_INTERVAL.toNanos()) {
                 return Optional.empty();
             }
-            return Optional.of(startOrJoin(new PullKey(reference, credentials, true), task, onChange));
+            return Optional.of(
+                    startOrJoin(new PullKey(reference, credentials, true), task.key(), task.spec(), onChange));
         }
     }
 
@@ -211,18 +219,18 @@ public final class Images {
         }
     }
 
-    private Pull startOrJoin(PullKey key, TaskAssignment task, Runnable onChange) {
+    private Pull startOrJoin(PullKey key, TaskKey task, ServiceSpec spec, Runnable onChange) {
         synchronized (running) {
             var pull = running.get(key);
-            if (pull == null || !pull.join(task.key(), onChange)) {
+            if (pull == null || !pull.join(task, onChange)) {
                 var started = new SharedPull();
-                var _ = started.join(task.key(), onChange);
+                var _ = started.join(task, onChange);
                 running.put(key, started);
-                var stack = FairLimit.stackOf(task.spec());
+                var stack = FairLimit.stackOf(spec);
                 Thread.ofVirtual().name("pull-" + key.reference()).start(() -> fetch(key, stack, started));
                 pull = started;
             }
-            return new Pull(pull, key.reference(), rateLimitTimeout(task));
+            return new Pull(pull, key.reference(), rateLimitTimeout(spec));
         }
     }
 
@@ -230,8 +238,8 @@ public final class Images {
      * Returns how long the task waits for a rate limit before it is rejected. A rejection uses up a restart attempt, so
      * a task whose restarts are limited waits longer.
      */
-    private Duration rateLimitTimeout(TaskAssignment task) {
-        var restart = task.spec().restart();
+    private Duration rateLimitTimeout(ServiceSpec spec) {
+        var restart = spec.restart();
         boolean alwaysReplaced = restart.condition() != Restart.Condition.NONE && restart.maxAttempts() == 0;
         return alwaysReplaced ? limits.rateLimitTimeout() : limits.limitedRestartsRateLimitTimeout();
     }

@@ -8,6 +8,7 @@ import io.stackctl.node.control.leader.LeaderJobs;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.store.blob.BlobStore;
 import java.nio.file.Path;
@@ -28,7 +29,13 @@ public final class ImageStorage implements AutoCloseable {
         ClusterState await() throws StatusException, InterruptedException;
     }
 
-    public ImageStorage(Path directory, Peers peers, ControlLoop loop, Supplier<ClusterState> state, FreshState fresh) {
+    public ImageStorage(
+            Path directory,
+            Peers peers,
+            ControlLoop loop,
+            Supplier<ClusterState> state,
+            FreshState fresh,
+            CommandBroker commands) {
         var store = BlobStore.in(directory);
         var managers = new Managers(peers, state);
         FreshState loadedState = () -> {
@@ -44,7 +51,7 @@ public final class ImageStorage implements AutoCloseable {
         var inventoryClient = new BlobInventoryClient(managers, replicas);
         this.lastCopyGuard = new LastCopyGuard(inventoryClient);
         this.images = new ImageService(store, inventoryClient, loop);
-        this.source = new SourceService(store, inventoryClient, fetcher, loadedState);
+        this.source = new SourceService(store, inventoryClient, fetcher, loadedState, commands);
         this.maintenance = new ImageMaintenance(store, managers, fetcher, loop, loadedState);
         this.background = new LeaderJobs(loop, "maintain the stored images");
     }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.plan.ImageCatalog;
@@ -26,24 +27,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Serves stored images to the agents whose tasks use them. */
+/** Serves stored images to the agents whose tasks use them, or that were asked to prefetch them. */
 final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
     private final BlobStore store;
     private final BlobInventoryClient inventoryClient;
     private final BlobFetcher fetcher;
     private final BlobSender sender;
     private final ImageStorage.FreshState freshState;
+    private final CommandBroker commands;
 
     SourceService(
             BlobStore store,
             BlobInventoryClient inventoryClient,
             BlobFetcher fetcher,
-            ImageStorage.FreshState freshState) {
+            ImageStorage.FreshState freshState,
+            CommandBroker commands) {
         this.store = store;
         this.inventoryClient = inventoryClient;
         this.fetcher = fetcher;
         this.sender = new BlobSender(store, inventoryClient.managers());
         this.freshState = freshState;
+        this.commands = commands;
     }
 
     @Override
@@ -126,7 +130,8 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
         var state = freshState.await();
         var node = state.nodes()
                 .get(id)
-                .filter(_ -> hasTaskUsing(state, id, request.getReference()))
+                .filter(_ -> hasTaskUsing(state, id, request.getReference())
+                        || commands.isPrefetching(id, request.getReference()))
                 .orElseThrow(() -> Replies.notFound("no task on this node uses the image"));
         var image = ImageCatalog.any(state, request.getReference())
                 .orElseThrow(() -> Replies.notFound("it is not stored in the cluster"));

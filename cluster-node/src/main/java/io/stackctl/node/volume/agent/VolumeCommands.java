@@ -3,6 +3,7 @@ package io.stackctl.node.volume.agent;
 import io.stackctl.node.agent.AgentFeatures;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
+import io.stackctl.node.agent.task.ImagePrefetch;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -37,6 +38,7 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
     private final UsedVolumes used;
     private final VolumeBackups backups;
     private final SyncCommands syncs;
+    private final ImagePrefetch prefetch;
     private final DirectTransfers direct;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
     private final Set<String> lockedVolumes = new HashSet<>();
@@ -47,13 +49,15 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
             UsedVolumes used,
             DirectTransfers direct,
             VolumeBackups backups,
-            SyncCommands syncs) {
+            SyncCommands syncs,
+            ImagePrefetch prefetch) {
         this.link = link;
         this.runtime = runtime;
         this.used = used;
         this.direct = direct;
         this.backups = backups;
         this.syncs = syncs;
+        this.prefetch = prefetch;
     }
 
     /**
@@ -142,6 +146,11 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
                 case SYNC ->
                     withVolumeLocks(
                             SyncCommands.locks(command.getSync()), () -> syncs.run(command.getSync(), engine, stream));
+                case PREFETCH ->
+                    prefetch.run(
+                            command.getPrefetch(),
+                            () -> stream.send(
+                                    ExecOutput.newBuilder().setCopied(0).build()));
                 case KIND_NOT_SET -> throw new IOException("the daemon is too old for this operation; upgrade it");
             }
             return ExecOutput.newBuilder().setExitCode(0).build();
@@ -150,6 +159,8 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
                     .setRefused(String.valueOf(failure.getMessage()))
                     .setSyncImpossible(command.hasSync() && failure instanceof CopyFailure)
                     .setCopyUnusable(failure instanceof UnusableCopy)
+                    .setImageMissing(
+                            command.hasPrefetch() && failure instanceof RuntimeFailure cause && !cause.unreachable())
                     .build();
         }
     }

@@ -117,7 +117,7 @@ record LiveMove(
      */
     AffectedServices complete(VolumeSync sync, List<String> replace) throws StatusException, InterruptedException {
         NodeCopies target = NodeCopies.query(publisher.state(), nodes, to, volumes, false, client);
-        try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
+        try (var lease = new TransferLease(publisher, loop, nodes, client, to, volumes)) {
             lease.begin(Optional.of(from), target.nonEmptyVolumes());
             client.reportStep("Copying the last changes");
             String copy = newId();

@@ -92,6 +92,9 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
             if (output != null) {
                 requestNext();
                 if (output.hasRefused()) {
+                    if (output.getImageMissing()) {
+                        throw new ImageMissing(output.getRefused());
+                    }
                     String reason = "node " + hostname + ": " + output.getRefused();
                     if (output.getCopyUnusable()) {
                         throw new CopyLost(reason);

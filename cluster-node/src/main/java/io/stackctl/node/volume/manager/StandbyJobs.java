@@ -3,11 +3,13 @@ package io.stackctl.node.volume.manager;
 import io.grpc.StatusException;
 import io.stackctl.backup.BackupSchedule;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.leader.LeaderTerm;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.standby.GroupImages;
 import io.stackctl.standby.StandbyOperations;
 import io.stackctl.standby.StandbyWork;
 import io.stackctl.volume.VolumeOperations;
@@ -17,6 +19,7 @@ import io.stackctl.wire.proto.SyncInstall;
 import io.stackctl.wire.proto.SyncSend;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -110,6 +113,16 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
             store("record " + subject, (state, _) -> StandbyOperations.recordSwitchover(state, job));
         } catch (StatusException | RuntimeException failure) {
             String error = report(subject, failure, () -> true);
+            if (failure instanceof ImageMissing
+                    && Feature.IMAGE_PREFETCH.existsIn(
+                            publisher.state().settings().format())) {
+                // No task was stopped, so the switchover needs no backoff. It is due again once the node has the image.
+                store(
+                        "postpone " + subject,
+                        (state, _) ->
+                                GroupImages.recordCheck(state, job.volumes().getFirst(), job.to(), Optional.of(error)));
+                return;
+            }
             store(
                     "fail " + subject,
                     (state, now) -> StandbyOperations.recordFailure(state, job.volumes(), job.to(), error, now));

@@ -58,6 +58,9 @@ final class StandbyScheduler {
         Duration interval = VolumeLimits.STANDBY_POLL_INTERVAL;
         background.poll(interval, MAX_PAUSE_INTERVALS, term -> timed(() -> startDueWork(term)));
         background.poll(interval.multipliedBy(4), MAX_PAUSE_INTERVALS, _ -> timed(cleanup::sweepDueNodes));
+        var images = new StandbyImages(background, publisher, loop, nodes);
+        background.poll(
+                interval.multipliedBy(4), MAX_PAUSE_INTERVALS, term -> timed(() -> images.startDueChecks(term)));
     }
 
     private static Duration timed(StreamingCalls.Work step) throws StatusException, InterruptedException {

@@ -36,6 +36,7 @@ final class TransferLease implements AbortCheck, AutoCloseable {
     private final String id = UUID.randomUUID().toString();
     private final Publisher publisher;
     private final ControlLoop loop;
+    private final VolumeNodes nodes;
     private final ClientProgress client;
     private final NodeId target;
     private final List<String> volumes;
@@ -45,9 +46,16 @@ final class TransferLease implements AbortCheck, AutoCloseable {
     private volatile Optional<StatusException> failure = Optional.empty();
     private boolean started;
 
-    TransferLease(Publisher publisher, ControlLoop loop, ClientProgress client, NodeId target, List<String> volumes) {
+    TransferLease(
+            Publisher publisher,
+            ControlLoop loop,
+            VolumeNodes nodes,
+            ClientProgress client,
+            NodeId target,
+            List<String> volumes) {
         this.publisher = publisher;
         this.loop = loop;
+        this.nodes = nodes;
         this.client = client;
         this.target = target;
         this.volumes = List.copyOf(volumes);
@@ -55,12 +63,15 @@ final class TransferLease implements AbortCheck, AutoCloseable {
     }
 
     /**
-     * Begins the transfer, and waits until the tasks have stopped.
+     * Begins the transfer if the target has the images, and waits until the tasks have stopped.
      *
      * @param source empty for an import
      * @param nonEmptyVolumes the volumes that have data on the target
      */
     void begin(Optional<NodeId> source, Set<String> nonEmptyVolumes) throws StatusException, InterruptedException {
+        if (source.isPresent()) {
+            new SuccessorImages(publisher.state(), nodes, target, client).confirm(volumes, source.get());
+        }
         affected.find(publisher.state(), volumes, source.orElse(target));
         var name = volumes.getFirst();
         started = true;

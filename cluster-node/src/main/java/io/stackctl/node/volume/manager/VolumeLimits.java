@@ -31,6 +31,12 @@ final class VolumeLimits {
     /** How long a connected node may be silent. Syncing or checking a large volume takes long. */
     static final Duration NODE_STALL_TIMEOUT = Duration.ofMinutes(30);
 
+    /** How long a move waits for a pull while it has reserved its volumes, which keeps their standby from being updated. */
+    static final Duration RESERVED_PULL_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How soon a standby's node tries again to get a missing image. */
+    static final Duration IMAGE_RETRY_INTERVAL = Duration.ofSeconds(15);
+
     /** How long tasks may take to stop. */
     static final Duration STOP_TIMEOUT = Duration.ofMinutes(15);
 

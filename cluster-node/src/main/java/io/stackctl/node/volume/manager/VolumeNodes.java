@@ -80,7 +80,10 @@ public final class VolumeNodes {
             }
         };
         var call = new NodeCall(hostname, connected, () -> broker.forget(id));
-        broker.expect(id, node, call);
+        Optional<String> image = command.hasPrefetch()
+                ? Optional.of(command.getPrefetch().getSpec().getContainer().getImage())
+                : Optional.empty();
+        broker.expect(id, node, call, image);
         var request = ExecRequest.newBuilder()
                 .setId(id)
                 .setStart(ExecStart.newBuilder().setVolume(command));
@@ -225,6 +228,12 @@ public final class VolumeNodes {
         return agents.session(node)
                 .filter(session -> Feature.VOLUME_PRESENCE_CHECKS.existsIn(session.maxLogFormat()))
                 .isPresent();
+    }
+
+    /** Waits for the node's session, so that a node that is reconnecting is not taken for an older one. */
+    boolean supportsPrefetch(NodeId node, AbortCheck abortCheck) throws StatusException, InterruptedException {
+        return Feature.IMAGE_PREFETCH.existsIn(
+                session(node, hostname(node), abortCheck).maxLogFormat());
     }
 
     boolean isConnected(NodeId node) {

@@ -175,7 +175,10 @@ record VolumeTransfer(
                 MissingSourceCheck.run(state, nodes, name, client);
             }
         }
-        try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
+        if (from.isPresent()) {
+            pullImages(volumes, from.get(), to);
+        }
+        try (var lease = new TransferLease(publisher, loop, nodes, client, to, volumes)) {
             lease.begin(from, Set.copyOf(volumes));
             reportGroup(volumes);
             if (from.isPresent() && isOtherHost(state, from.get(), to) && !hasDisappeared(state, volumes, from.get())) {
@@ -237,6 +240,7 @@ record VolumeTransfer(
         var _ = source.require(request.getName());
         var move = new LiveMove(publisher, loop, nodes, client, volumes, from, to);
         move.requireAllowed();
+        pullImages(volumes, from, to);
         reportGroup(volumes);
         boolean inUse = volumes.stream()
                 .flatMap(name -> VolumeOperations.tasks(state, name, from::equals))
@@ -258,6 +262,11 @@ record VolumeTransfer(
         }
         requireWritable(request, target);
         moveAsArchives(request, source, target, volumes);
+    }
+
+    /** Must precede the reservation of the volumes, so that their standby is updated during a long pull. */
+    private void pullImages(List<String> volumes, NodeId from, NodeId to) throws StatusException, InterruptedException {
+        new SuccessorImages(publisher.state(), nodes, to, client).pull(volumes, from, client::reportStep);
     }
 
     private static void requireWritable(MoveVolumeRequest request, NodeCopies target) throws StatusException {
@@ -293,7 +302,7 @@ record VolumeTransfer(
         var from = source.node();
         var to = target.node();
         var writers = new ArrayList<NodeCall>();
-        try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
+        try (var lease = new TransferLease(publisher, loop, nodes, client, to, volumes)) {
             lease.begin(Optional.of(from), target.nonEmptyVolumes());
             var sourceAfterStop = NodeCopies.query(state, nodes, from, volumes, false, lease);
             for (var name : volumes) {
@@ -390,7 +399,7 @@ record VolumeTransfer(
                         .addAllOptions(Pairs.toMessages(mount.effectiveDriver().options())));
         // Wait for the first data before stopping any task, in case the client has nothing to send yet.
         var part = parts.next(client);
-        try (var lease = new TransferLease(publisher, loop, client, to, List.of(name))) {
+        try (var lease = new TransferLease(publisher, loop, nodes, client, to, List.of(name))) {
             lease.begin(Optional.empty(), target.nonEmptyVolumes());
             client.reportStep("Writing " + name + " on " + target.hostname());
             try (var writer = nodes.open(to, VolumeCommand.newBuilder().setWrite(write), lease)) {

@@ -79,6 +79,18 @@ class TaskHooksTest {
     }
 
     @Test
+    void aTaskIsNotPreparedWithoutTheImageOfItsHook() {
+        var hook = new Hooks.Hook(
+                List.of("migrate"), Optional.of("tools:1"), Optional.empty(), Optional.empty(), List.of(), false);
+
+        bench.follow(nodeState(1)
+                .with(with(new Hooks(List.of(hook), List.of(), List.of())).desired(Desired.READY)));
+
+        assertThat(bench.await("t1", Phase.REJECTED).error())
+                .contains("cannot pull image tools:1: pull access denied for tools:1");
+    }
+
+    @Test
     void aFailedPreStartHookFailsTheTaskBeforeItsProcessStarts() {
         bench.follow(nodeState(1).with(with(new Hooks(hooks("migrate"), List.of(), List.of()))));
         bench.awaitMessage("t1", "pre_start hook 1");
