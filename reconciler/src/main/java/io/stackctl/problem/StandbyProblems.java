@@ -167,14 +167,16 @@ final class StandbyProblems {
         if (!oldCopyKept || now.isAfter(failover.at().plus(ProblemLimits.FAILOVER_NOTICE))) {
             return;
         }
-        Remedy remedy = Remedy.of(StandbyText.readOldCopy(state, group.names(), from))
-                .thenRun(
-                        "; when you no longer need the old copy, run",
-                        "volume",
-                        "rm",
-                        "--node",
-                        VolumeRemedies.nodeArgument(state, from),
-                        String.join(" ", group.names()));
+        String read = failover.lossless() ? "" : StandbyText.readOldCopy(state, group.names(), from) + "; ";
+        boolean isDown = state.nodes().contains(from) && isLost(from);
+        Remedy remedy = Remedy.run(
+                read + "when " + (isDown && failover.lossless() ? "the old node is back and " : "")
+                        + "you no longer need the old copy, run",
+                "volume",
+                "rm",
+                "--node",
+                VolumeRemedies.nodeArgument(state, from),
+                String.join(" ", group.names()));
         found.add(new Problem(
                 ProblemKind.VOLUME_FAILOVER,
                 group.name(),

@@ -25,7 +25,9 @@ public final class StandbyText {
         return "volume " + volume + " failed over from node " + from + " to node "
                 + VolumeReasons.name(state, new NodeId(failover.to())) + " with the data from "
                 + time(failover.dataAt())
-                + "; later writes may be only in the old copy on " + from;
+                + (failover.lossless()
+                        ? "; no write was lost"
+                        : "; later writes may be only in the old copy on " + from);
     }
 
     /** How to get the writes that a failover from the node has left behind. */

@@ -149,6 +149,14 @@ class StandbyDecisionsTest {
     }
 
     @Test
+    void onlyAFailoverThatLostWritesRecommendsAnExport() {
+        assertThat(failoverAdvice(false)).containsSubsequence("later writes", "volume export", "volume rm");
+        assertThat(failoverAdvice(true))
+                .contains("no write was lost", "volume rm")
+                .doesNotContain("volume export");
+    }
+
+    @Test
     void aCopyStopsAgingWhenTheSourceIsLost() {
         lose(A);
         store(COPIED.withSourceLostAt(Optional.of(START.plusSeconds(300))));
@@ -212,6 +220,16 @@ class StandbyDecisionsTest {
         var group = StandbyGroups.located(state).getFirst();
         return PromotionRules.againstAutomatic(state, new StandbyTargets(state), group, now)
                 .orElse("");
+    }
+
+    private String failoverAdvice(boolean lossless) {
+        store(COPIED.withFailover(new StandbyState.Failover("b", "a", START, START, lossless)));
+        apply(new Change.PutVolume(state.volumes().get("data").orElseThrow().with(B, LocalVolume.Copy.RETIRED)));
+        return Problems.of(state, START).active().stream()
+                .filter(problem -> problem.kind() == ProblemKind.VOLUME_FAILOVER)
+                .map(problem -> problem.message() + "; " + problem.remedy().text())
+                .findFirst()
+                .orElseThrow();
     }
 
     private void upgradeManagers() {

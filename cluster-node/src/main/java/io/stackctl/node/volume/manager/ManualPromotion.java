@@ -65,7 +65,13 @@ record ManualPromotion(Publisher publisher, ControlLoop loop, ClientProgress cli
                 + copy.dataAt().truncatedTo(ChronoUnit.SECONDS));
         NodeId source = original.nodes().first();
         boolean disappeared = VolumeOperations.nodesWaitingFor(before, name).contains(source);
-        if (!disappeared) {
+        boolean lossless = after.volumes()
+                .get(name)
+                .flatMap(LocalVolume::standby)
+                .flatMap(StandbyState::lastFailover)
+                .filter(StandbyState.Failover::lossless)
+                .isPresent();
+        if (!disappeared && !lossless) {
             client.warn("the old copy is kept; " + StandbyText.readOldCopy(after, volumes, source));
         }
         if (volumes.size() < group.size()) {
