@@ -61,47 +61,74 @@ install_system() {
   cp "$work/client/key.pub" "$3/etc/ssh/authorized_keys"
   echo 'AuthorizedKeysFile /etc/ssh/authorized_keys' > "$3/etc/ssh/sshd_config.d/keys.conf"
   echo "$1.example.com $(cat "$3/etc/ssh/ssh_host_ed25519_key.pub")" >> "$work/known_hosts"
+  cat > "$3/usr/local/sbin/remount" <<'END'
+# systemd-nspawn mounts read-only what the engine must write to.
+awk '$3 ~ /^cgroup/ || $2 == "/sys/devices" { print $2 }' /proc/self/mounts | xargs -n 1 mount -o remount,bind,rw
+mount -o remount,bind,noexec /tmp
+END
+  cat > "$3/etc/systemd/system/remount.service" <<'END'
+[Unit]
+Before=ssh.service containerd.service docker.service
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/bin/sh -e /usr/local/sbin/remount
+END
+  ln -s ../remount.service "$3/etc/systemd/system/multi-user.target.wants/"
 }
+
+suite_of() { case $1 in c) echo trixie ;; e) echo bullseye ;; *) echo bookworm ;; esac; }
 
 # boot HOST: starts it with a fresh system.
 boot() {
-  case $1 in c) suite=trixie ;; e) suite=bullseye ;; *) suite=bookworm ;; esac
-  number=$(echo "$1" | tr a-e 1-5)
   root=$(mktemp -d -p "$work" --suffix "$1")
-  install_system "$1" "$suite" "$root"
+  ln -sfn "$root" "$work/$1.root"
+  install_system "$1" "$(suite_of "$1")" "$root"
+  power_on "$1" && on "$1" sh -ec 'ufw logging off; ufw limit 22/tcp; ufw --force enable' >/dev/null
+}
+
+# power_on HOST: starts it with the system that it last had.
+power_on() {
+  number=$(echo "$1" | tr a-e 1-5) suite=$(suite_of "$1") root=$(readlink "$work/$1.root")
   ip netns add "$1"
   attach "$1" eth0 public "192.0.2.1$number"
   attach "$1" eth1 private "10.99.0.1$number"
   ip -netns "$1" route add default via 192.0.2.1
   (
-    enter_cgroup "${work##*/}-${root##*/}"
+    enter_cgroup "${work##*/}-$(date +%s%N)$1"
+    # Nothing reads a passive console, so the progress messages of a slow shutdown would fill it and block systemd.
     SYSTEMD_NSPAWN_API_VFS_WRITABLE=network SYSTEMD_SECCOMP=0 exec systemd-nspawn --quiet --directory "$root" --boot \
       --network-namespace-path "/run/netns/$1" --bind-ro "$SYSTEMS/$suite/mirror:/srv/mirror" --resolv-conf=off --link-journal=no \
-      --capability=all --register=no --keep-unit --console=passive
+      --capability=all --register=no --keep-unit --console=read-only
   ) >"$work/$1.log" 2>&1 &
   echo $! > "$work/$1.pid"
   retried on "$1" systemctl is-active --quiet ssh 2>/dev/null || { cat "$work/$1.log"; return 1; }
-  on "$1" sh -e >/dev/null <<'END'
-# systemd-nspawn mounts read-only what the engine must write to.
-awk '$3 ~ /^cgroup/ || $2 == "/sys/devices" { print $2 }' /proc/self/mounts | xargs -n 1 mount -o remount,bind,rw
-mount -o remount,bind,noexec /tmp
-ufw logging off
-ufw limit 22/tcp
-ufw --force enable
-END
+}
+
+disconnect() {
+  ip link delete "$1-eth0"
+  ip link delete "$1-eth1"
+  ip netns delete "$1"
+}
+
+# shut_down HOST: through systemd. Returns when the host is off.
+shut_down() {
+  # This signal starts poweroff.target. Unlike systemctl, the sender cannot be killed by the shutdown.
+  env kill -s RTMIN+4 "$(init_of "$1")"
+  timeout 300 tail --pid "$(cat "$work/$1.pid")" --sleep-interval 0.1 --follow /dev/null || return
+  disconnect "$1"
+  rm "$work/$1.pid"
 }
 
 # power_off HOST: disconnects it first, so that no peer sees its connections close.
 power_off() {
   [ -e "$work/$1.pid" ] || return 0
-  ip link delete "$1-eth0"
-  ip link delete "$1-eth1"
+  disconnect "$1"
   kill -KILL "$(init_of "$1")"
   # With cgroup v1, the processes of a paused container receive SIGKILL only when they are thawed.
   find "/sys/fs/cgroup/freezer/${work##*/}"-*"$1" -name freezer.state 2>/dev/null | while read -r state; do
     echo THAWED > "$state" || true
   done
-  ip netns delete "$1"
   rm "$work/$1.pid"
 }
 
