@@ -1,6 +1,5 @@
 package io.stackctl.node.agent.volume;
 
-import io.stackctl.compose.model.Volume;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.store.DurableFiles;
