@@ -2,17 +2,21 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
+import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
- * Counts the slots whose tasks have exited and that deploying a project would restart, just as {@code docker compose
- * up} restarts exited containers.
+ * Counts the slots that a deploy starts again although their spec is unchanged. In a project, those are all whose tasks have
+ * exited, as with {@code docker compose up}.
  */
 final class EndedSlots {
     private EndedSlots() {}
@@ -27,6 +31,20 @@ final class EndedSlots {
                 .filter(place -> place.endedBy(when))
                 .filter(place -> !(place.slot() instanceof Slot.OnNode(var node))
                         || state.nodes().get(node).filter(Node::takesNewTasks).isPresent())
+                .count();
+    }
+
+    /** Counts the further slots that are down after failures. A rollout that is held or going back keeps its course. */
+    static int countFailed(ClusterState state, Service service, ServiceSpec spec, Instant when) {
+        if (service.stopped()
+                || service.progress() instanceof Progress.Paused
+                || Rollbacks.direction(service).equals(Optional.of(Progress.Direction.BACK))) {
+            return 0;
+        }
+        var slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
+        return (int) slots.kept().stream()
+                .filter(place -> SlotUpdates.awaitsRetry(state, spec, place, when))
+                .filter(place -> place.isOccupied() || !ProjectLifecycle.applies(spec))
                 .count();
     }
 }

@@ -54,7 +54,7 @@ public sealed interface PlanStep {
         }
     }
 
-    /** Whether the step changes no spec, and only starts the ended tasks of a project's service again. */
+    /** Whether the step changes no spec, and only starts the ended tasks of a service again. */
     default boolean onlyRestarts() {
         return this instanceof Change change
                 && change.fields().size() == 1

@@ -12,6 +12,7 @@ import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
+import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +33,11 @@ public final class ReleaseUndo {
     private final RolloutCause rollbackCause;
     private final boolean requested;
 
-    private ReleaseUndo(RevisionPlanner planner, Release release, RolloutCause rollbackCause) {
+    /** Whether unfinished manual updates of services that the release does not change continue. */
+    private final boolean keepsUpdates;
+
+    private ReleaseUndo(RevisionPlanner planner, Release release, RolloutCause rollbackCause, boolean keepsUpdates) {
+        this.keepsUpdates = keepsUpdates;
         this.planner = planner;
         this.release = release;
         this.state = release.cluster();
@@ -40,9 +45,10 @@ public final class ReleaseUndo {
         this.requested = rollbackCause.isRequested();
     }
 
-    /** Plans the undo for {@code stackctl abort}. Unlike an automatic undo, it also starts stopped services. */
-    static Planned requested(RevisionPlanner planner, Release release, RolloutCause rollbackCause) {
-        return new ReleaseUndo(planner, release, rollbackCause).plan();
+    /** Plans the undo for {@code abort} or {@code rollback}. Unlike an automatic undo, it also starts stopped services. */
+    static Planned requested(
+            RevisionPlanner planner, Release release, RolloutCause rollbackCause, boolean keepsUpdates) {
+        return new ReleaseUndo(planner, release, rollbackCause, keepsUpdates).plan();
     }
 
     /**
@@ -63,7 +69,9 @@ public final class ReleaseUndo {
         var context = new PlanContext(now, ids, release.revision().author(), message, Optional.empty(), origin);
         var planner = new RevisionPlanner(
                 PlanDraft.ofRevision(release.cluster(), release.stack(), new DeployOptions(true, true), context), born);
-        return new ReleaseUndo(planner, release, new RolloutCause.ReleaseFailed(target, failed)).plan();
+        return new ReleaseUndo(
+                        planner, release, new RolloutCause.ReleaseFailed(target, failed), /* keepsUpdates= */ true)
+                .plan();
     }
 
     /**
@@ -149,7 +157,10 @@ public final class ReleaseUndo {
         var running = state.spec(live);
         var before = state.spec(key);
         if (!release.changes(live.id())) {
-            return running;
+            return Rollbacks.beforeUnfinishedUpdate(release, live)
+                    .filter(_ -> !keepsUpdates)
+                    .map(state::spec)
+                    .orElse(running);
         }
         var released = release.key(live.id());
         boolean scaled = released.map(releasedKey ->

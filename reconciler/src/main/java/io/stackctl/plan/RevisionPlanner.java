@@ -233,7 +233,8 @@ final class RevisionPlanner {
                 Optional.empty(),
                 context.origin());
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
-        var warnings = new ArrayList<>(StandbyRemovals.warnings(state, draft.changes));
+        var warnings = new ArrayList<>(RollbackWarnings.of(draft, stack, target));
+        warnings.addAll(StandbyRemovals.warnings(state, draft.changes));
         warnings.addAll(ServiceWarnings.restoredSecrets(draft));
         warnings.addAll(unrestored);
         KeptLabels.warning(state, target).ifPresent(warnings::add);

@@ -55,9 +55,11 @@ record ServiceTransition(
                 .withCanary(canary(live, wanted, false).filter(_ -> unfinished));
     }
 
-    /** How many ended tasks the deploy of a project starts again. */
+    /** How many ended tasks a deploy starts again. */
     int endedTasks(Service live, ServiceSpec wanted) {
-        return stackDeploy ? EndedSlots.count(state, live, wanted, now) : 0;
+        return stackDeploy
+                ? EndedSlots.count(state, live, wanted, now) + EndedSlots.countFailed(state, live, wanted, now)
+                : 0;
     }
 
     Service restarted(Service live, ServiceSpec wanted) {

@@ -68,9 +68,11 @@ public record StackPlan(
         return changes.isEmpty();
     }
 
-    /** Whether the plan does more than start a project's ended tasks again, which needs no revision. */
+    /** Whether the plan does more than start ended tasks again or clear a rollback's status, which need no revision. */
     public boolean changesStack() {
-        return !isEmpty() && (to != from || steps.stream().noneMatch(PlanStep::onlyRestarts));
+        return !isEmpty()
+                && (to != from
+                        || steps.stream().anyMatch(step -> !step.onlyRestarts() && !(step instanceof PlanStep.Keep)));
     }
 
     public Summary summary() {

@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -94,7 +95,7 @@ public final class StackPlanner {
                     Drifts.of(draft),
                     new PlacementPreview(List.of(), List.of(), placement.volumes()),
                     recurringWarnings(draft, after, placement),
-                    restarts(draft));
+                    withoutRollbackStatus(draft, restarts(draft), applies));
         }
         List<PlanStep> steps = Previews.steps(draft, after);
         var preDeploys = new PreDeploys(draft);
@@ -109,8 +110,20 @@ public final class StackPlanner {
                 placement,
                 Stream.concat(warnings(draft, after, placement).stream(), preDeploys.warnings.stream())
                         .toList(),
-                changes,
+                withoutRollbackStatus(draft, changes, applies),
                 DataLosses.of(draft));
+    }
+
+    /** As in swarm mode, a service that already matches the file no longer reports its last rollback. */
+    private static List<Change> withoutRollbackStatus(PlanDraft draft, List<Change> changes, boolean applies) {
+        var all = new ArrayList<Change>();
+        for (PlannedService planned : draft.planned) {
+            if (applies && planned.after().progress() instanceof Progress.RolledBack && inFile(draft, planned)) {
+                all.add(new Change.PutService(planned.before().orElseThrow().with(Progress.SETTLED)));
+            }
+        }
+        all.addAll(changes);
+        return all;
     }
 
     /** Whether the deploy needs no new revision. */

@@ -6,9 +6,13 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
+import io.stackctl.release.ReleaseState;
+import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
@@ -31,6 +35,14 @@ public final class StackRollback {
     /** If {@code allowPending} is set, the plan also accepts tasks that no known node can run. */
     public static Planned plan(
             ClusterState state, String name, Optional<Long> to, boolean allowPending, PlanContext context) {
+        RollbackIntent intent = to.isPresent() ? new RollbackIntent.ToRevision(to.get()) : new RollbackIntent.Back();
+        return forIntent(state, name, intent, allowPending, context);
+    }
+
+    /** Internal. */
+    @SuppressWarnings("exports")
+    public static Planned forIntent(
+            ClusterState state, String name, RollbackIntent intent, boolean allowPending, PlanContext context) {
         Optional<Stack> found = Owners.stack(state, name);
         if (found.isEmpty()) {
             return unknownStack(state, name);
@@ -39,10 +51,12 @@ public final class StackRollback {
         var planner = new RevisionPlanner(
                 PlanDraft.ofRevision(state, stack, new DeployOptions(true, allowPending), context),
                 new Birth(state.revision().next(), 0));
-        if (to.isPresent()) {
-            return toRevision(planner, stack, to.get());
-        }
-        Optional<Planned> planned = Release.of(state, stack).flatMap(release -> toPrevious(planner, release));
+        Optional<Planned> planned = Release.of(state, stack).flatMap(release -> switch (intent) {
+            case RollbackIntent.ToRevision(long number) -> Optional.of(toRevision(planner, stack, number));
+            case RollbackIntent.Abort _ -> toPrevious(planner, release, /* keepsUpdates= */ true);
+            case RollbackIntent.Back _ -> back(planner, release);
+            case RollbackIntent.BackFrom seen -> backFrom(planner, release, seen);
+        });
         return planned.orElseGet(() -> refused(new Refusal.NothingToGoBackTo(name)));
     }
 
@@ -57,12 +71,53 @@ public final class StackRollback {
         return refused(new Refusal.UnknownRevision(stack.name(), number, retained));
     }
 
+    /** Other clients may have changed the stack since. A rollback of theirs has done what this one was meant to do. */
+    private static Optional<Planned> backFrom(RevisionPlanner planner, Release release, RollbackIntent.BackFrom seen) {
+        Stack stack = release.stack();
+        Optional<Long> begun = Rollbacks.revision(stack, seen.revision())
+                .filter(_ -> seen.unfinished())
+                .flatMap(revision -> Rollbacks.target(stack, revision))
+                .or(() ->
+                        Rollbacks.revision(stack, seen.revision() + 1).flatMap(next -> Rollbacks.target(stack, next)));
+        if (begun.isEmpty() && seen.revision() == release.revision().number()) {
+            return back(planner, release);
+        }
+        Stack asSeen = stack.withRevisions(stack.revisions().stream()
+                .filter(revision -> revision.number() <= seen.revision())
+                .toList());
+        return begun.or(() -> RunTemplates.beforeRuns(release.cluster(), asSeen)
+                        .settledBefore()
+                        .map(StackRevision::number))
+                .map(target -> continueTo(planner, release, target));
+    }
+
+    private static Optional<Planned> back(RevisionPlanner planner, Release release) {
+        Optional<Long> begun = Rollbacks.unfinishedTarget(release.stack());
+        if (begun.isPresent()) {
+            return Optional.of(continueTo(planner, release, begun.get()));
+        }
+        if (release.state() == ReleaseState.SETTLED && RollbackCompletion.hasFailedUpdate(release)) {
+            return Optional.of(
+                    RollbackCompletion.plan(planner, release, release.revision().number()));
+        }
+        return toPrevious(planner, release, /* keepsUpdates= */ false);
+    }
+
+    private static Planned continueTo(RevisionPlanner planner, Release release, long target) {
+        boolean restoresTarget = release.revision().restores().equals(Optional.of(target))
+                && !(release.revision().origin() instanceof RevisionOrigin.ManualChange);
+        return restoresTarget
+                ? RollbackCompletion.plan(planner, release, target)
+                : toRevision(planner, release.stack(), target);
+    }
+
     /** Empty if there is no revision to return to. */
-    private static Optional<Planned> toPrevious(RevisionPlanner planner, Release release) {
+    private static Optional<Planned> toPrevious(RevisionPlanner planner, Release release, boolean keepsUpdates) {
         Optional<StackRevision> lastSettled = release.rollbackTarget();
         return switch (release.on(ReleaseOperation.ROLLBACK)) {
             case CANCEL -> ReleaseCancellation.abort(planner, release);
-            case UNDO -> lastSettled.map(target -> ReleaseUndo.requested(planner, release, cause(target)));
+            case UNDO ->
+                lastSettled.map(target -> ReleaseUndo.requested(planner, release, cause(target), keepsUpdates));
             case RESTORE ->
                 RunTemplates.beforeRuns(release.cluster(), release.stack())
                         .settledBefore()
@@ -89,6 +144,9 @@ public final class StackRollback {
             return new Planned.Refused(refusals);
         }
         ClusterState state = planner.draft.state();
+        if (planner.draft.changes.isEmpty() && isRestoring(state, stack, target)) {
+            return RollbackCompletion.withoutRevision(planner, stack, target.number());
+        }
         if (planner.draft.changes.isEmpty() && isInEffect(state, stack, target)) {
             long current = stack.revisions().getLast().number();
             var warnings = Stream.concat(
@@ -96,6 +154,13 @@ public final class StackRollback {
             return planner.plan(current, current, warnings.toList()); // Creates no revision.
         }
         return planner.planRestore(stack, target, Optional.empty());
+    }
+
+    private static boolean isRestoring(ClusterState state, Stack stack, StackRevision target) {
+        StackRevision current = stack.revisions().getLast();
+        return Rollbacks.isUnfinished(current)
+                && current.restores().equals(Optional.of(target.number()))
+                && haveSameContent(state, current, target);
     }
 
     private static boolean isInEffect(ClusterState state, Stack stack, StackRevision revision) {
@@ -106,7 +171,7 @@ public final class StackRollback {
         return current.result() == StackRevision.Result.SETTLED && haveSameContent(state, current, revision);
     }
 
-    private static boolean haveSameContent(ClusterState state, StackRevision first, StackRevision second) {
+    static boolean haveSameContent(ClusterState state, StackRevision first, StackRevision second) {
         return specs(state, first).equals(specs(state, second))
                 && new TreeSet<>(first.networks()).equals(new TreeSet<>(second.networks()))
                 && new TreeSet<>(first.secrets()).equals(new TreeSet<>(second.secrets()))
@@ -117,7 +182,7 @@ public final class StackRollback {
         return revision.services().values().stream().map(state::spec).toList();
     }
 
-    private static String nothingToRollBack(ClusterState state, Stack stack, StackRevision target) {
+    static String nothingToRollBack(ClusterState state, Stack stack, StackRevision target) {
         String unchanged = "nothing to roll back: " + stack.name() + " already matches revision " + target.number();
         for (StackRevision other : stack.revisions().reversed()) {
             if (other.result() == StackRevision.Result.SETTLED && !haveSameContent(state, other, target)) {

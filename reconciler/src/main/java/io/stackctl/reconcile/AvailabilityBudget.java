@@ -6,6 +6,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.reconcile.SlotRolloutState.Evidence;
 import io.stackctl.reconcile.SlotRolloutState.Stage;
+import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.spec.Rollout;
 import java.time.Duration;
@@ -109,6 +110,7 @@ record AvailabilityBudget(int servingSlots, boolean withdraws, Optional<Task> fa
         }
         Optional<Duration> probation = SlotHealth.inheritedProbation(draft.spec(service), slot.place());
         return probation.isPresent()
+                && !Rollbacks.restoresConvergedSpec(draft.state(), service)
                 && !SlotRolloutStates.hasPassed(draft, service, since.get().plus(probation.get()));
     }
 }

@@ -11,6 +11,7 @@ import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -58,6 +59,38 @@ final class RolloutMonitor {
         return release.revision().result() == StackRevision.Result.FAILED
                 && release.key(service.id()).isPresent()
                 && release.changes(service.id());
+    }
+
+    /**
+     * Whether a deploy began this rollout only to give failed replicas of an unchanged service another attempt. There is then
+     * nothing to pause or roll back.
+     */
+    static boolean onlyRetries(TickDraft draft, Service service, Progress.Rolling rolling) {
+        ServiceSpec spec = draft.spec(service);
+        if (rolling.direction() == Progress.Direction.BACK
+                || !service.updatedAt().isBefore(rolling.startedAt())
+                || ProjectLifecycle.applies(spec)
+                || !SlotHealth.isKeptRunning(spec)) {
+            return false;
+        }
+        return Release.of(draft.state(), service)
+                        .filter(release -> hasConverged(release, service))
+                        .isPresent()
+                && draft.slotIndex(service).places().stream()
+                        .flatMap(place -> place.occupants().stream())
+                        .noneMatch(task -> OutdatedTasks.isOutdated(draft, service, task));
+    }
+
+    private static boolean hasConverged(Release release, Service service) {
+        boolean unchanged = release.revision().result() == StackRevision.Result.SETTLED
+                || (!release.changes(service.id())
+                        && service.updatedAt().isBefore(release.revision().at())
+                        && !release.revision().awaitsPreDeploy());
+        return unchanged
+                && release.key(service.id())
+                        .map(release.cluster()::spec)
+                        .filter(release.cluster().spec(service)::equals)
+                        .isPresent();
     }
 
     /** Whether the rollout created this task. */

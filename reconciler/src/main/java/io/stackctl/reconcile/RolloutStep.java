@@ -49,6 +49,11 @@ final class RolloutStep {
     }
 
     private void advance() {
+        if (slots.failedCount() + slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD) > 0
+                && RolloutMonitor.onlyRetries(draft, service, rolling)) {
+            finish(Progress.SETTLED);
+            return;
+        }
         if (slots.failedCount() > maxFailures() && !toleratesFailures()) {
             fail(slots.firstFailedTask());
             return;

@@ -1,17 +1,16 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Desired;
-import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
-import io.stackctl.spec.Defaults;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
@@ -213,33 +212,20 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     }
 
     /**
-     * Whether the task has missed its progress deadline. The deadline counts from the start of the rollout for a slot
-     * that keeps failing, and from the task's own start otherwise. A crash-looping slot is abandoned after half the
-     * deadline but no sooner, because it may be waiting for another service whose image is still being pulled. If the
+     * Whether the task has missed its progress deadline. If the
      * next attempt after a failure is due only after the deadline, as with periodic tasks, the slot is overdue
      * immediately.
      */
     private static boolean isOverdue(TickDraft draft, Service service, Progress.Rolling rolling, Task task) {
-        boolean keepsFailing = task.attempts().consecutive() >= Limits.RESTARTS_AT_POLICY_DELAY;
-        boolean crashLooping = task.attempts().early() >= Limits.CRASH_LOOP;
-        var taskStart = later(task.createdAt(), task.notBefore());
-        var from = keepsFailing ? rolling.startedAt() : later(rolling.startedAt(), taskStart);
+
         var progressDeadline = draft.spec(service).pace().progressDeadline();
         boolean nextTooLate = SlotHealth.restarts(task) > 0
                 && !task.notBefore().isBefore(task.createdAt().plus(progressDeadline));
-        var limit = from.plus(crashLooping ? progressDeadline.dividedBy(2) : progressDeadline);
-        // In a project, the deploy's timeout takes the place of the default deadline.
-        var timeout = ProjectRollout.deadline(draft, service, rolling);
-        if (timeout.isPresent() && !crashLooping && progressDeadline.equals(Defaults.PROGRESS_DEADLINE)) {
-            limit = task.status().unhealthy() ? timeout.get() : later(limit, timeout.get());
-        }
+        Instant limit = ProgressDeadline.of(
+                draft.spec(service), rolling, task, ProjectRollout.deadline(draft, service, rolling));
         return !(task.serving() instanceof Serving.In)
                 && (nextTooLate || hasPassed(draft, service, limit))
                 && !new StartOrder(draft).waitsForStartingDependency(service, task);
-    }
-
-    private static Instant later(Instant a, Instant b) {
-        return a.isAfter(b) ? a : b;
     }
 
     /** Schedules a tick for that time if it has not passed. */

@@ -20,6 +20,7 @@ public enum ReleaseOperation {
     DEPLOY(REFUSE, SUPERSEDE, BEGIN),
     PROMOTE(REFUSE, APPLY, APPLY),
     ABORT(CANCEL, UNDO, REFUSE),
+    /** An unfinished rollback is continued instead. */
     ROLLBACK(CANCEL, UNDO, RESTORE),
     ROLLBACK_TO(RESTORE, RESTORE, RESTORE),
     PAUSE_OR_RESUME(APPLY, APPLY, APPLY),

@@ -1,6 +1,7 @@
 package io.stackctl.rollout;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
@@ -12,6 +13,7 @@ import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
+import java.time.Instant;
 import java.util.List;
 
 /** Decides which tasks a rollout replaces. The planner counts them, and the updater replaces them. */
@@ -94,5 +96,17 @@ public final class SlotUpdates {
         }
 
         return begun + Math.clamp((long) planned.canary().orElse(Integer.MAX_VALUE) - withSpec, 0, outdated);
+    }
+
+    /** Whether a slot that should be running is down after failures, and waits longer than its restart policy's delay, or forever. */
+    public static boolean awaitsRetry(ClusterState state, ServiceSpec spec, Place place, Instant now) {
+        Task last = place.finalAttempt().orElse(place.newest());
+        boolean gaveUp = place.finalAttempt().isPresent() && last.phase().failure();
+        boolean backsOff =
+                RestartRules.awaitsDelay(last, now) && last.attempts().consecutive() > Limits.RESTARTS_AT_POLICY_DELAY;
+        return (gaveUp || backsOff)
+                && SlotHealth.isKeptRunning(spec)
+                && !isOutdated(state, spec, last)
+                && isReplaceable(state, place);
     }
 }

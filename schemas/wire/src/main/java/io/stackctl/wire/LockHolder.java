@@ -6,6 +6,11 @@ import java.time.temporal.ChronoUnit;
 
 /** The holder of a stack's lock, with the purpose and start time. */
 public record LockHolder(String stack, String holder, String purpose, Instant since) {
+    /** The purposes with which every version of the CLI asks for a way out of a release. */
+    public static final String ABORT = "abort";
+
+    public static final String ROLLBACK = "rollback";
+
     public static LockHolder fromMessage(LockHolderMessage message) {
         return new LockHolder(
                 message.getStack(), message.getHolder(), message.getPurpose(), Nanos.instant(message.getSince()));

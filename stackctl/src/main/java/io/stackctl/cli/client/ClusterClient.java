@@ -20,6 +20,8 @@ import io.stackctl.cli.client.state.DaemonStatus;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Stack;
+import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.TrustCodec;
@@ -33,6 +35,7 @@ import io.stackctl.wire.proto.LeaveClusterRequest;
 import io.stackctl.wire.proto.ListContentsRequest;
 import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.ListServicesRequest;
+import io.stackctl.wire.proto.ListStackLocksRequest;
 import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksRequest;
 import io.stackctl.wire.proto.LockStacksRequest;
@@ -157,8 +160,9 @@ public final class ClusterClient implements AutoCloseable {
         return Calls.withRetries(() -> {
             var control = control(Limits.DEPLOY_TIMEOUT);
             var message = request.setLockToken(lock.token()).build();
-            return ResponseMessages.deployResult(
-                    message.getCanary() > 0 ? control.deployCanary(message) : control.deploy(message));
+            var reply = message.getCanary() > 0 ? control.deployCanary(message) : control.deploy(message);
+            lock.markWritten();
+            return ResponseMessages.deployResult(reply);
         });
     }
 
@@ -171,21 +175,48 @@ public final class ClusterClient implements AutoCloseable {
                 () -> ResponseMessages.preview(control(Limits.DEPLOY_TIMEOUT).planStack(request)));
     }
 
-    /**
-     * Rolls back a stack. {@code to} is a retained revision, or 0 for the most recent earlier revision that converged.
-     */
+    /** The holder of the stack's lock, followed by the clients that wait to write. Empty if the managers are too old to say. */
+    public List<LockHolder> lockQueue(String stack) throws ClusterException, InterruptedException {
+        var request = ListStackLocksRequest.newBuilder().setStack(stack).build();
+        try {
+            return Calls.withRetries(() -> control(Limits.CALL_TIMEOUT).listStackLocks(request).getClaimsList().stream()
+                    .map(LockHolder::fromMessage)
+                    .toList());
+        } catch (ClusterException failure) {
+            if (failure.reason() != ClusterException.Reason.UNSUPPORTED) {
+                throw failure;
+            }
+            return List.of();
+        }
+    }
+
+    public Optional<Stack> stack(String name) throws ClusterException, InterruptedException {
+        return stacks().stream()
+                .map(Responses.StackSummary::stack)
+                .filter(stack -> stack.name().equals(name))
+                .findFirst();
+    }
+
     public Responses.DeployResult rollback(
-            String stack, long to, String author, String message, boolean allowPending, StackLock lock)
+            String stack, RollbackIntent intent, String author, String message, boolean allowPending, StackLock lock)
             throws ClusterException, InterruptedException {
         var request = RollbackStackRequest.newBuilder()
                 .setRequestId(newRequestId())
                 .setName(stack)
-                .setTo(to)
                 .setAllowPending(allowPending)
                 .setAuthor(author)
                 .setMessage(message);
-        return Calls.withRetries(() -> ResponseMessages.deployResult(control(Limits.CALL_TIMEOUT)
+        switch (intent) {
+            case RollbackIntent.ToRevision(long number) -> request.setTo(number);
+            case RollbackIntent.Abort _ -> request.setAbort(true);
+            case RollbackIntent.BackFrom(long revision, boolean unfinished) ->
+                request.setSeenRevision(revision).setSeenUnfinished(unfinished);
+            case RollbackIntent.Back _ -> {}
+        }
+        var result = Calls.withRetries(() -> ResponseMessages.deployResult(control(Limits.CALL_TIMEOUT)
                 .rollbackStack(request.setLockToken(lock.token()).build())));
+        lock.markWritten();
+        return result;
     }
 
     /**

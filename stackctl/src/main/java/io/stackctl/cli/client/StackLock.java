@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 public final class StackLock implements AutoCloseable {
     private final ControlGrpc.ControlBlockingV2Stub stub;
     private final LockStacksRequest request;
+    private volatile boolean written;
     private volatile BlockingClientCall<?, LockStacksReply> call;
     private boolean held;
     private volatile boolean closed;
@@ -66,6 +67,11 @@ public final class StackLock implements AutoCloseable {
      */
     String token() {
         return request.getToken();
+    }
+
+    /** Tells later leaders that an abort or a rollback may take over. */
+    void markWritten() {
+        written = true;
     }
 
     private void await(Duration timeout, Consumer<LockHolder> onWait) throws ClusterException, InterruptedException {
@@ -131,7 +137,7 @@ public final class StackLock implements AutoCloseable {
         if (failure.reason() != Reason.TRY_AGAIN || !retries.sleepBeforeRetry()) {
             throw failure;
         }
-        call = stub.lockStacks(request);
+        call = stub.lockStacks(request.toBuilder().setAwaitsRollout(written).build());
         if (closed) {
             call.cancel("the lock is no longer needed", null);
         }

@@ -146,6 +146,11 @@ public record CommandContext(
         terminal.out().print(text);
     }
 
+    /** Like {@link #print}, for text that may contain the CLI's own color sequences. */
+    public void printColored(String text) {
+        terminal.out().writeBytes(TerminalText.escapeKeepingColours(text).getBytes(StandardCharsets.UTF_8));
+    }
+
     public void printLine(String line) {
         terminal.out().println(line);
     }

@@ -40,6 +40,11 @@ public record Expectation(
                                 && (step instanceof PlanStep.Create || step instanceof PlanStep.Change));
     }
 
+    boolean onlyRestarts(String service) {
+        return steps.stream()
+                .anyMatch(step -> step.onlyRestarts() && step.subject().name().equals(service));
+    }
+
     /** Returns a copy for a requested rollback. */
     public Expectation forRollback() {
         return new Expectation(revision, stackRevision, changed, steps, uncheckedServices, true, planUnknown);

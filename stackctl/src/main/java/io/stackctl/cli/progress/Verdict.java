@@ -8,6 +8,9 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.ServiceVerdict;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -118,7 +121,7 @@ public sealed interface Verdict {
     /** The manager watches for crashes only until the release settles, but the command also waits for every slot to serve. */
     private static Verdict settled(StackStatus status, Expectation expected) {
         Verdict verdict = settled(status);
-        if (!(verdict instanceof Converged)) {
+        if (verdict instanceof Failed) {
             return verdict;
         }
         for (ServiceState service : status.services()) {
@@ -128,6 +131,9 @@ public sealed interface Verdict {
                 return new Failed(
                         "service " + service.shortName() + " is crash-looping: " + TaskDescriptions.cause(crash),
                         List.of(crash.id().value()));
+            }
+            if (expected.onlyRestarts(service.name()) && hasUnrecoveredSlot(status, service)) {
+                return new Failed("service " + service.shortName() + " did not recover with a new attempt", List.of());
             }
         }
         return verdict;
@@ -159,6 +165,15 @@ public sealed interface Verdict {
             }
         }
         return failed.<Verdict>map(reason -> new Failed(reason, List.of())).orElseGet(Converged::new);
+    }
+
+    /** A retry settles when its replicas have recovered, or when it gives up on them. */
+    private static boolean hasUnrecoveredSlot(StackStatus status, ServiceState service) {
+        return !ProjectLifecycle.applies(service.spec())
+                && Place.all(service.tasks()).stream()
+                        .filter(place -> place.isOccupied() && ServiceVerdict.isAwaited(place, status.nodes()))
+                        .anyMatch(place -> SlotHealth.isOnProbation(
+                                service.spec(), place, ServiceVerdict.currentTask(place), status.at()));
     }
 
     private static Failed rolloutFailures(StackStatus status) {

@@ -6,6 +6,7 @@ import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.StackView;
+import io.stackctl.cluster.Stack;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +36,11 @@ public sealed interface Awaited permits AwaitedStack, AwaitedService {
     /** The command that lists the tasks. */
     String progressCommand();
 
-    /** The command that rolls back the failed change; empty if there is nothing to roll back to. */
-    Optional<String> rollbackCommand(ClusterClient client) throws InterruptedException;
+    /** The stack with its history. Empty for a service, and if it cannot be read, which must not change the exit code. */
+    Optional<Stack> history(ClusterClient client) throws InterruptedException;
+
+    /** The sentences that say how to undo the unfinished change. */
+    List<String> waysOut(Optional<Stack> history, StackStatus status);
 
     /** The command that follows a rollout after the wait has ended. */
     String followCommand();

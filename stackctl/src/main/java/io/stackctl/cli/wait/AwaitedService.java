@@ -7,6 +7,7 @@ import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ServiceProgress;
 import io.stackctl.cli.progress.StackView;
+import io.stackctl.cluster.Stack;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -65,10 +66,15 @@ public record AwaitedService(String id, String name, String verb) implements Awa
      * return to.
      */
     @Override
-    public Optional<String> rollbackCommand(ClusterClient client) {
+    public List<String> waysOut(Optional<Stack> history, StackStatus status) {
         return UPDATE.equals(verb) || SCALING.equals(verb)
-                ? Optional.of("stackctl service rollback " + name)
-                : Optional.empty();
+                ? List.of("Roll back with: stackctl service rollback " + name)
+                : List.of();
+    }
+
+    @Override
+    public Optional<Stack> history(ClusterClient client) {
+        return Optional.empty();
     }
 
     @Override

@@ -9,7 +9,8 @@ import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressEvents;
 import io.stackctl.cli.progress.StackView;
-import io.stackctl.cluster.StackRevision;
+import io.stackctl.cli.progress.WaysOut;
+import io.stackctl.cluster.Stack;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,22 +68,19 @@ public record AwaitedStack(String name, String verb) implements Awaited {
         return "stackctl ps " + name;
     }
 
-    /** Empty after a failed rollback, because another rollback would not repair it. */
     @Override
-    public Optional<String> rollbackCommand(ClusterClient client) throws InterruptedException {
+    public Optional<Stack> history(ClusterClient client) throws InterruptedException {
         try {
-            return client.stacks().stream()
-                    .map(summary -> summary.stack())
-                    .filter(stack ->
-                            stack.name().equals(name) && stack.settledBefore().isPresent())
-                    .map(stack -> stack.revisions().getLast())
-                    .filter(last -> last.restores().isEmpty() && last.result() != StackRevision.Result.SETTLED)
-                    .findFirst()
-                    .map(_ -> "stackctl rollback " + name);
+            return client.stack(name);
         } catch (ClusterException unreachable) {
-            // The hint is optional, and the exit code must still report the failed rollout.
             return Optional.empty();
         }
+    }
+
+    @Override
+    public List<String> waysOut(Optional<Stack> history, StackStatus status) {
+        return history.map(stack -> WaysOut.ofRollouts(stack, status.services()))
+                .orElse(List.of());
     }
 
     @Override

@@ -12,16 +12,21 @@ import io.stackctl.cli.listing.NodeConditions;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.Expectation;
+import io.stackctl.cli.progress.HeldUpdates;
 import io.stackctl.cli.progress.LastServingTask;
 import io.stackctl.cli.progress.Limits;
 import io.stackctl.cli.progress.PartialStatus;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressPrinter;
+import io.stackctl.cli.progress.RolloutWaits;
 import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cli.progress.WaysOut;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.retry.Deadline;
@@ -36,6 +41,9 @@ import java.util.stream.Stream;
  * outcome.
  */
 public final class DeployWait {
+    /** How long nothing may happen before the wait is explained. */
+    private static final Duration STALL_NOTICE_DELAY = Duration.ofSeconds(15);
+
     private final CommandContext context;
     private final ClusterClient client;
     private final Awaited awaited;
@@ -45,6 +53,9 @@ public final class DeployWait {
     private final Optional<Duration> timeout;
     private Deadline deadline;
     private boolean timeoutExtended;
+    private boolean sawRollout;
+    private Deadline stallNotice = Deadline.after(STALL_NOTICE_DELAY);
+    private Deadline sinceLastStatus = Deadline.expired();
     private List<String> skippedServices = List.of();
     private final TaskFailures failures = new TaskFailures();
     private Optional<StackStatus> last = Optional.empty();
@@ -89,7 +100,12 @@ public final class DeployWait {
                 deadline = Deadline.after(timeout);
             }
             if (deadline.hasExpired()) {
-                return awaitFirstStatus(feed).orElseGet(this::finishTimedOut);
+                Optional<ExitCode> result = awaitFirstStatus(feed);
+                return result.isPresent() ? result.get() : finishTimedOut();
+            }
+            if (stallNotice.hasExpired()) {
+                stallNotice = Deadline.after(Optional.empty());
+                explainWait().forEach(this::printMessage);
             }
             Optional<StackStatus> status = feed.next(deadline.atMost(printer.interval()));
             if (status.isEmpty()) {
@@ -131,7 +147,16 @@ public final class DeployWait {
             return Optional.empty();
         }
         List<ProgressEvent> events = awaited.events(last, status, expected);
+        boolean replaced = status.stackRevision()
+                > Math.max(
+                        expected.stackRevision(),
+                        last.map(StackStatus::stackRevision).orElse(0L));
         last = Optional.of(status);
+        sinceLastStatus = Deadline.after(Optional.empty());
+        sawRollout |= status.phase() == StackPhase.ROLLING;
+        if (!events.isEmpty()) {
+            stallNotice = Deadline.after(STALL_NOTICE_DELAY);
+        }
         status.services().forEach(service -> service.tasks().forEach(failures::observe));
         printer.show(awaited.view(status, expected), events, context.clock().instant(), deadline.remainingIfLimited());
         for (ProgressEvent event : events) {
@@ -145,6 +170,10 @@ public final class DeployWait {
             return finish(
                     ExitCode.FAILED,
                     awaited.operation() + " failed: " + quarantine.get().explanation());
+        }
+        Optional<String> takeover = replaced ? takeover() : Optional.empty();
+        if (takeover.isPresent()) {
+            return finish(ExitCode.CONFLICT, takeover.get());
         }
         return switch (Verdict.of(status, expected)) {
             case Verdict.InProgress _ -> Optional.empty();
@@ -160,6 +189,28 @@ public final class DeployWait {
         };
     }
 
+    /** Names who has aborted or rolled back the awaited revision. */
+    private Optional<String> takeover() throws InterruptedException {
+        return awaited.history(client)
+                .flatMap(stack -> Rollbacks.endedBy(stack, expected.stackRevision()))
+                .map(rollback -> awaited.supersededMessage(rollback.number()) + ": " + Rollbacks.requester(rollback)
+                        + " rolled the stack back to revision "
+                        + rollback.restores().orElseThrow());
+    }
+
+    /** Why the rollout waits, until when, and how to end it. */
+    private List<String> explainWait() throws InterruptedException {
+        if (last.isEmpty()) {
+            return List.of();
+        }
+        StackStatus status = last.get().after(sinceLastStatus.elapsed());
+        Optional<Stack> history = awaited.history(client);
+        var lines = new ArrayList<>(new RolloutWaits(status, history.flatMap(Stack::current)).lines());
+        lines.addAll(HeldUpdates.notes(status.services()));
+        lines.addAll(awaited.waysOut(history, status));
+        return lines;
+    }
+
     /** Finishes the wait by printing the cause, followed by the commands to run next. */
     private Optional<ExitCode> finishFailed(
             ExitCode code, String outcome, String reason, List<String> failedTasks, StackStatus status)
@@ -172,18 +223,20 @@ public final class DeployWait {
                 .flatMap(service -> Verdict.stopCause(service).stream())
                 .toList();
         var hints = new ArrayList<String>();
-        List<Task> alreadyBroken = failures.inBrokenSlots(failedTasks);
-        for (ServiceState service : status.services()) {
-            if (alreadyBroken.stream().anyMatch(failed -> LastServingTask.wasKept(status, service, failed))) {
-                hints.add(keptTaskHint(service));
-            }
-        }
+
         hints.add(Stream.concat(blamed.stream(), failures.all().stream())
                 .flatMap(group -> troubleshootingHint(group.first(), status).stream())
                 .findFirst()
                 .orElse("Show the tasks with: " + awaited.progressCommand()));
         if (code == ExitCode.FAILED) {
-            awaited.rollbackCommand(client).ifPresent(command -> hints.add("Roll back with: " + command));
+            hints.addAll(awaited.waysOut(awaited.history(client), status));
+            hints.addAll(WaysOut.ofEndedTasks(status));
+        }
+        List<Task> alreadyBroken = failures.inBrokenSlots(failedTasks);
+        for (ServiceState service : status.services()) {
+            if (alreadyBroken.stream().anyMatch(failed -> LastServingTask.wasKept(status, service, failed))) {
+                hints.add(keptTaskHint(service));
+            }
         }
         return finish(
                 code,
@@ -227,7 +280,9 @@ public final class DeployWait {
 
     private ExitCode finishConverged() {
         printRepeatCounts(failures.repeated());
-        if (expected.changed() || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)) {
+        if (expected.changed()
+                || (expected.rollback() && sawRollout)
+                || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)) {
             printMessage(awaited.convergedMessage(deadline.elapsed()));
         } else {
             printMessage(Expectation.unchangedMessage(expected.uncheckedServices()));
@@ -278,7 +333,7 @@ public final class DeployWait {
         return Optional.of(code);
     }
 
-    private ExitCode finishTimedOut() {
+    private ExitCode finishTimedOut() throws InterruptedException {
         String missing =
                 last.map(status -> awaited.view(status, expected).waitingFor()).orElse("");
         printRepeatCounts(failures.repeated());
@@ -287,6 +342,7 @@ public final class DeployWait {
                 + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);
         context.printNotice(
                 reason + "; the rollout continues in the cluster. Follow it with: " + awaited.followCommand());
+        explainWait().forEach(context::printNotice);
         reportFailure(reason);
         return ExitCode.TIMEOUT;
     }

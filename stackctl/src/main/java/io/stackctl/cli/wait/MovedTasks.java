@@ -4,6 +4,7 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.progress.WaysOut;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ServiceId;
@@ -92,7 +93,8 @@ public final class MovedTasks {
                         : "";
                 context.printNotice(reason
                         + "\nThey continue once that task is up; find the cause with `stackctl service ps --no-trunc "
-                        + name + "`.\nTo give up the service's availability and move its tasks anyway, run"
+                        + name + "`." + rollbackHint(service)
+                        + "\nTo give up the service's availability and move its tasks anyway, run"
                         + " `stackctl service update --detach --update-failure-action continue " + order + name + "`");
                 lasting = true;
             } else if (announced.add(service.service().id())) {
@@ -100,6 +102,16 @@ public final class MovedTasks {
             }
         }
         return lasting;
+    }
+
+    private static String rollbackHint(ServiceState service) {
+        if (!WaysOut.isUpdating(service.service())) {
+            return "";
+        }
+        String command = service.stackName()
+                .map(stack -> "stackctl rollback " + stack)
+                .orElse("stackctl service rollback " + service.name());
+        return "\nIts update has not finished. To undo that and move the previous version, run `" + command + "`.";
     }
 
     /** For when the old tasks have left. Returns the result, after reporting a failure; empty while services are starting. */

@@ -14,6 +14,7 @@ import io.stackctl.node.control.request.NodeRequests;
 import io.stackctl.node.control.request.RebalanceServices;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.DeployOwnsItsTasks;
@@ -138,7 +139,9 @@ public final class EditScenario {
                     ServiceSpec edited = labeled(command.applyTo(world.state.spec(live)));
                     read(edited, () -> handlers.update(live, edited, false)).ifPresent(handlers::query);
                 });
-            case ROLLBACK -> handlers.query(new StackRequests.Rollback(handlers.id(), STACK, Optional.empty(), "", ""));
+            case ROLLBACK ->
+                handlers.query(
+                        new StackRequests.Rollback(handlers.id(), STACK, new RollbackIntent.Back(), "", "", false));
             case DRAIN -> updateNode(target, Optional.of(Node.Availability.DRAIN), Map.of());
             case ACTIVATE -> updateNode(target, Optional.of(Node.Availability.ACTIVE), Map.of());
             case LABEL -> updateNode(target, Optional.empty(), Map.of(SpecValues.ZONE, command.value()));

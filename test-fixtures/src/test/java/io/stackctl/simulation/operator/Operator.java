@@ -19,6 +19,7 @@ import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.simulation.engine.AlteredRecords;
 import io.stackctl.simulation.engine.FaultInjector;
 import io.stackctl.simulation.engine.Images;
@@ -113,8 +114,9 @@ public final class Operator {
                     }
                     docker.deploy(file, prune);
                 });
-            case OperatorCommand.Abort(var stack) -> isOpen(stack) && rollback(stack, 0);
-            case OperatorCommand.Rollback(var stack, int to) -> rollback(stack, to);
+            case OperatorCommand.Abort(var stack) -> isOpen(stack) && rollback(stack, new RollbackIntent.Abort());
+            case OperatorCommand.Rollback(var stack, int to) ->
+                rollback(stack, to > 0 ? new RollbackIntent.ToRevision(to) : new RollbackIntent.Back());
             case OperatorCommand.Operate(var operation, var stack, var service) -> operate(operation, stack, service);
             case OperatorCommand.Scale(var stack, var service, int replicas) ->
                 with(stack, service, live -> scale(stack, live, replicas));
@@ -206,7 +208,7 @@ public final class Operator {
         return deployed.isPresent();
     }
 
-    private boolean isOpen(String stack) {
+    boolean isOpen(String stack) {
         return StackPhase.find(world.leader.withPendingRequests(), stack, false)
                 .flatMap(Stack::current)
                 .filter(revision -> revision.result() == StackRevision.Result.ROLLING
@@ -214,16 +216,15 @@ public final class Operator {
                 .isPresent();
     }
 
-    private boolean rollback(String stack, int to) {
-        boolean aborts = to == 0 && isOpen(stack);
+    private boolean rollback(String stack, RollbackIntent intent) {
+        boolean aborts = !(intent instanceof RollbackIntent.ToRevision) && isOpen(stack);
         var before = world.leader.withPendingRequests();
         var begun = handlers.query(new StackRequests.Rollback(
-                handlers.id(),
-                stack,
-                Optional.of((long) to).filter(_ -> to > 0),
-                "",
-                handlers.misleadingMessage(stack, true)));
+                handlers.id(), stack, intent, "", handlers.misleadingMessage(stack, true), false));
         begun.ifPresent(reply -> ledger.planned(reply.plan().orElseThrow()));
+        if (intent instanceof RollbackIntent.Back) {
+            begun.ifPresent(reply -> model(stack).overrideAnnounced(reply.plan().orElseThrow()));
+        }
         begun.ifPresent(reply -> model(stack).rolledBack(reply.plan().orElseThrow(), aborts));
         begun.ifPresent(reply -> plans.expect(before, reply.plan().orElseThrow()));
         return begun.isPresent();

@@ -47,6 +47,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** Runs an operator's script on a fresh cluster, waits for the cluster to converge, and removes everything. */
@@ -99,6 +100,13 @@ public final class OperatorScenario {
         script.forEach(scenario.operator::run);
         scenario.finish();
         return scenario.world;
+    }
+
+    /** Runs the script, and checks that the operator has a {@link WayOut} from there. */
+    public static void runAndEscape(long seed, List<OperatorCommand> script, Coverage coverage) {
+        var scenario = new OperatorScenario(seed, coverage);
+        scenario.begin(StandbyScript.appliesTo(seed) ? 3 : 1 + scenario.world.random.nextInt(3));
+        new WayOut(scenario.world, scenario.operator, new SplittableRandom(seed)).checkAfter(script);
     }
 
     /** A cluster for a test that issues the commands itself, with all invariants. */

@@ -16,6 +16,7 @@ import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.policy.SpecPolicy;
+import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.ScopeHolds;
 import io.stackctl.spec.FileReference;
@@ -152,7 +153,8 @@ public final class ScopedClient {
             case REMOVE_SERVICE -> Optional.of(new ServiceRequests.Remove(handlers.id(), List.of(name)));
             case REMOVE_NETWORK -> Optional.of(new NetworkRequests.Remove(handlers.id(), List.of(name)));
             case ROLL_BACK_STACK ->
-                Optional.of(new StackRequests.Rollback(handlers.id(), command.prefix(), Optional.empty(), "", ""));
+                Optional.of(new StackRequests.Rollback(
+                        handlers.id(), command.prefix(), new RollbackIntent.Back(), "", "", false));
             case REMOVE_STACK -> Optional.of(new StackRequests.Remove(handlers.id(), List.of(command.prefix())));
         };
     }

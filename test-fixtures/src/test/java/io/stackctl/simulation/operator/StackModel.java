@@ -148,6 +148,18 @@ public final class StackModel implements Invariant {
                 Optional.empty());
     }
 
+    /** Unlike an abort, a rollback may undo manual changes, if it names them. */
+    void overrideAnnounced(StackPlan plan) {
+        for (PlanStep step : plan.steps()) {
+            String name = step.subject().name();
+            if (step instanceof PlanStep.Create
+                    || plan.warnings().stream()
+                            .anyMatch(text -> text.contains("manual changes to service " + name + ":"))) {
+                manual.override(name);
+            }
+        }
+    }
+
     void operated(Operation operation, SortedSet<ServiceId> changed, boolean wholeStack) {
         var state = world.leader.withPendingRequests();
         var names = changed.stream()

@@ -11,6 +11,7 @@ import io.stackctl.simulation.operator.OperatorScript;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,23 @@ class OperatorTest {
                             "service skipped",
                             "plan compared");
         }
+    }
+
+    @Test
+    @Timeout(value = 4, unit = TimeUnit.HOURS)
+    void thereIsAWayOutOfEveryState() {
+        long seeds = Math.ceilDiv(SimulationTest.seeds(SEEDS).count(), 5);
+        Coverage coverage = new ScriptRunner<OperatorCommand>(
+                        OperatorTest::interruptedScript, OperatorScenario::runAndEscape)
+                .assertAllPass(SimulationTest.seeds(SEEDS).limit(seeds));
+        if (seeds >= 100) {
+            assertThat(coverage.counted()).containsKeys("way out: rollback", "way out: deploy");
+        }
+    }
+
+    private static List<OperatorCommand> interruptedScript(long seed) {
+        List<OperatorCommand> script = OperatorScript.of(seed);
+        return script.subList(0, new SplittableRandom(seed * 107).nextInt(script.size() / 3, script.size()) + 1);
     }
 
     /** With this seed, the requested rollback of one service ends in the tick in which another service fails. */

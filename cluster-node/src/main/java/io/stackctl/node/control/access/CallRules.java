@@ -64,6 +64,7 @@ final class CallRules {
                 view(ControlGrpc.getAwaitRevisionMethod()),
                 view(ControlGrpc.getListNodesMethod()),
                 view(ControlGrpc.getListStacksMethod()),
+                view(ControlGrpc.getListStackLocksMethod(), (request, _) -> Stream.of(request.getStack())),
                 view(ControlGrpc.getListNetworksMethod()),
                 view(ControlGrpc.getListSecretsMethod()),
                 view(ControlGrpc.getListConfigsMethod()),

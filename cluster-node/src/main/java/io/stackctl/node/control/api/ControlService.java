@@ -22,6 +22,8 @@ import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.proto.AwaitRevisionReply;
 import io.stackctl.wire.proto.AwaitRevisionRequest;
 import io.stackctl.wire.proto.BackupPart;
@@ -56,6 +58,8 @@ import io.stackctl.wire.proto.ListNodesReply;
 import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.ListServicesReply;
 import io.stackctl.wire.proto.ListServicesRequest;
+import io.stackctl.wire.proto.ListStackLocksReply;
+import io.stackctl.wire.proto.ListStackLocksRequest;
 import io.stackctl.wire.proto.ListStacksReply;
 import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksReply;
@@ -89,7 +93,6 @@ import io.stackctl.wire.proto.UpdateServiceRequest;
 import io.stackctl.wire.proto.WatchStackRequest;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -153,7 +156,9 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             var stacks = List.of(message.getStack().getName());
             try (var _ = lockForWrite(
                     message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "deploy")) {
-                return deploys.deploy(message);
+                DeployReply reply = deploys.deploy(message);
+                locks.awaitsRollout(message.getLockToken());
+                return reply;
             }
         });
     }
@@ -174,16 +179,41 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             var request = new StackRequests.Rollback(
                     new RequestId(message.getRequestId()),
                     message.getName(),
-                    message.getTo() == 0 ? Optional.empty() : Optional.of(message.getTo()),
+                    intent(message),
                     message.getAuthor(),
                     message.getMessage(),
                     message.getAllowPending());
             var stacks = List.of(message.getName());
             try (var _ = lockForWrite(
                     message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "rollback")) {
-                return DeployReplies.reply(Replies.await(loop.submit(request)), message.getName(), publisher.state());
+                StackRequests.Deployed begun = Replies.await(loop.submit(request));
+                locks.awaitsRollout(message.getLockToken());
+                return DeployReplies.reply(begun, message.getName(), publisher.state());
             }
         });
+    }
+
+    private RollbackIntent intent(RollbackStackRequest message) {
+        if (message.getTo() != 0) {
+            return new RollbackIntent.ToRevision(message.getTo());
+        }
+        if (message.getAbort() || locks.isAbort(message.getLockToken())) {
+            return new RollbackIntent.Abort();
+        }
+        return message.getSeenRevision() == 0
+                ? new RollbackIntent.Back()
+                : new RollbackIntent.BackFrom(message.getSeenRevision(), message.getSeenUnfinished());
+    }
+
+    @Override
+    public void listStackLocks(ListStackLocksRequest message, StreamObserver<ListStackLocksReply> observer) {
+        Replies.respond(
+                observer,
+                () -> ListStackLocksReply.newBuilder()
+                        .addAllClaims(locks.queue(message.getStack()).stream()
+                                .map(LockHolder::toMessage)
+                                .toList())
+                        .build());
     }
 
     @Override

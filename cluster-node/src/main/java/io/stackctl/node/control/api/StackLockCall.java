@@ -40,6 +40,9 @@ final class StackLockCall implements Runnable {
         }
         var stacks = new TreeSet<>(message.getStacksList());
         var claim = locks.claim(message.getToken(), stacks, message.getHolder(), message.getPurpose());
+        if (message.getAwaitsRollout()) {
+            locks.awaitsRollout(message.getToken());
+        }
         return new StackLockCall(locks, claim, new Outbox<>(observer, () -> locks.release(claim)));
     }
 

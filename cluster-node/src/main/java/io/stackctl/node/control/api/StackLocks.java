@@ -10,10 +10,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -26,7 +30,8 @@ import java.util.function.Supplier;
  * Locks are not part of the cluster state. A lock lasts only while the holder's call is open and this manager is the
  * leader, so a crashed client cannot leave one behind and a new leader starts with none. The mutex guards the claims,
  * which are kept in arrival order. A claim is granted when no earlier claim includes any of its stacks. This is fair,
- * and clients that lock several stacks cannot deadlock.
+ * and clients that lock several stacks cannot deadlock. Only an abort or a rollback moves to the front, as soon as no
+ * other client is preparing a write.
  */
 /**
  * Tracks which client holds the lock on each stack. A write to a stack is allowed if the stack is unlocked or the write
@@ -53,6 +58,10 @@ public final class StackLocks {
         Claim {
             stacks = Collections.unmodifiableSortedSet(new TreeSet<>(stacks));
         }
+
+        boolean isWayOut() {
+            return stacks.size() == 1 && (purpose.equals(LockHolder.ABORT) || purpose.equals(LockHolder.ROLLBACK));
+        }
     }
 
     /** A write in progress. */
@@ -65,8 +74,12 @@ public final class StackLocks {
     private final InstantSource clock;
     private final ReentrantLock mutex = new ReentrantLock();
     private final Condition changed = mutex.newCondition();
-    private final Map<String, Claim> claims = new LinkedHashMap<>();
+    private final SequencedMap<String, Claim> claims = new LinkedHashMap<>();
     private final Map<String, Instant> grantedAt = new HashMap<>();
+
+    /** The tokens of the clients that have written, and only wait for their rollout. */
+    private final Set<String> awaitingRollout = new HashSet<>();
+
     private OptionalLong term = OptionalLong.empty();
     private long calls;
 
@@ -156,9 +169,48 @@ public final class StackLocks {
         try {
             if (claims.remove(claim.token(), claim)) {
                 grantedAt.remove(claim.token());
-                claims.values().forEach(this::grant);
-                changed.signalAll();
+                awaitingRollout.remove(claim.token());
+                grantNext();
             }
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    /** Records that the client's write was accepted, so that an abort or a rollback may take over. */
+    void awaitsRollout(String token) {
+        mutex.lock();
+        try {
+            if (claims.containsKey(token) && awaitingRollout.add(token)) {
+                grantNext();
+            }
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    /** Older clients send an abort as a rollback, and differ only in the purpose of their lock. */
+    boolean isAbort(String token) {
+        mutex.lock();
+        try {
+            Claim claim = claims.get(token);
+            return claim != null && claim.purpose().equals(LockHolder.ABORT);
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    /** The holder of the stack's lock, followed by the clients that wait to write. */
+    List<LockHolder> queue(String stack) {
+        mutex.lock();
+        try {
+            forgetOtherTerms();
+            return claims.values().stream()
+                    .filter(claim -> claim.stacks().contains(stack))
+                    .filter(claim -> !awaitingRollout.contains(claim.token())
+                            || blockingHolder(claim).isEmpty())
+                    .map(claim -> holder(stack, claim))
+                    .toList();
         } finally {
             mutex.unlock();
         }
@@ -219,7 +271,27 @@ public final class StackLocks {
 
     private void add(Claim claim) {
         claims.put(claim.token(), claim);
-        grant(claim);
+        grantNext();
+    }
+
+    private void grantNext() {
+        for (Claim claim : List.copyOf(claims.values())) {
+            if (claim.isWayOut()
+                    && !grantedAt.containsKey(claim.token())
+                    && !isAnyWriting(claim.stacks().first())) {
+                claims.putFirst(claim.token(), claim);
+                grant(claim);
+            }
+        }
+        claims.values().forEach(this::grant);
+        changed.signalAll();
+    }
+
+    private boolean isAnyWriting(String stack) {
+        return claims.values().stream()
+                .anyMatch(claim -> claim.stacks().contains(stack)
+                        && grantedAt.containsKey(claim.token())
+                        && !awaitingRollout.contains(claim.token()));
     }
 
     private void grant(Claim claim) {
@@ -241,6 +313,7 @@ public final class StackLocks {
             term = currentTerm;
             claims.clear();
             grantedAt.clear();
+            awaitingRollout.clear();
             changed.signalAll();
         }
     }

@@ -109,19 +109,18 @@ public final class ServiceRequests {
             var outcome = start && live.get().stopped()
                     ? ServicePlans.updateAndStart(state, live.get(), basedOn, spec, allowPending, planContext)
                     : ServicePlans.update(state, live.get(), basedOn, spec, allowPending, planContext);
-            return planned(
-                    recordNoOp ? recordNoOpUpdate(live.get(), outcome) : outcome, state, Optional.of(spec), logins);
+            return planned(recordNoOpUpdate(live.get(), outcome), state, Optional.of(spec), logins);
         }
 
         /**
-         * As in swarm mode, an update that changes nothing still makes the current spec the previous one, and clears
-         * the status of a rollback. An unfinished rollout keeps its previous spec, because a failed rollout is rolled
+         * As in swarm mode, an update that changes nothing still clears the status of a rollback, and with {@code
+         * recordNoOp} makes the current spec the previous one. An unfinished rollout keeps its previous spec, because a failed rollout is rolled
          * back to that spec.
          */
-        private static ServicePlans.Outcome recordNoOpUpdate(Service live, ServicePlans.Outcome outcome) {
+        private ServicePlans.Outcome recordNoOpUpdate(Service live, ServicePlans.Outcome outcome) {
             boolean finished =
                     live.progress() instanceof Progress.Settled || live.progress() instanceof Progress.RolledBack;
-            var after = live.withPrevious(live.version()).with(Progress.SETTLED);
+            var after = (recordNoOp ? live.withPrevious(live.version()) : live).with(Progress.SETTLED);
             if (finished
                     && !after.equals(live)
                     && outcome instanceof ServicePlans.Outcome.Accepted(var _, var steps, var changes)

@@ -19,6 +19,7 @@ import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.StackPlanner;
 import io.stackctl.plan.StackRemoval;
 import io.stackctl.plan.StackRollback;
+import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.StackSpec;
 import java.time.Instant;
@@ -97,18 +98,10 @@ public final class StackRequests {
         };
     }
 
-    /**
-     * Rolls back a whole stack.
-     *
-     * @param to a retained revision; if empty, the newest earlier revision that settled
-     */
+    /** Rolls back a whole stack. */
     public record Rollback(
-            RequestId id, String stack, Optional<Long> to, String author, String message, boolean allowPending)
+            RequestId id, String stack, RollbackIntent intent, String author, String message, boolean allowPending)
             implements Request<Deployed> {
-        /** A rollback that is refused if no known node can run one of its tasks. */
-        public Rollback(RequestId id, String stack, Optional<Long> to, String author, String message) {
-            this(id, stack, to, author, message, false);
-        }
 
         @Override
         public String reason() {
@@ -119,7 +112,9 @@ public final class StackRequests {
         public Planned<Deployed> plan(ClusterState state, Context context) {
             var planContext = new PlanContext(context.now(), context.ids(), author, message, Optional.empty());
             return planned(
-                    StackRollback.plan(state, stack, to, allowPending, planContext), state, Immutable.emptyMap());
+                    StackRollback.forIntent(state, stack, intent, allowPending, planContext),
+                    state,
+                    Immutable.emptyMap());
         }
 
         @Override

@@ -22,6 +22,7 @@ import io.stackctl.wire.proto.FindBlobsRequest;
 import io.stackctl.wire.proto.ImagesGrpc;
 import io.stackctl.wire.proto.LabelContentRequest;
 import io.stackctl.wire.proto.ListServicesRequest;
+import io.stackctl.wire.proto.ListStackLocksRequest;
 import io.stackctl.wire.proto.ListTasksRequest;
 import io.stackctl.wire.proto.LockStacksRequest;
 import io.stackctl.wire.proto.LogsRequest;
@@ -81,6 +82,10 @@ final class CallExamples {
                 empty(ControlGrpc.getAwaitRevisionMethod(), VIEW),
                 empty(ControlGrpc.getListNodesMethod(), VIEW),
                 empty(ControlGrpc.getListStacksMethod(), VIEW),
+                named(
+                        ControlGrpc.getListStackLocksMethod(),
+                        VIEW,
+                        ListStackLocksRequest.newBuilder().setStack(stack).build()),
                 empty(ControlGrpc.getListNetworksMethod(), VIEW),
                 empty(ControlGrpc.getListSecretsMethod(), VIEW),
                 empty(ControlGrpc.getListConfigsMethod(), VIEW),

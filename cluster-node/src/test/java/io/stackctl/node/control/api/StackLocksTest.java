@@ -160,4 +160,21 @@ final class StackLocksTest {
     private static ClaimStatus waitsFor(String who, String stack) {
         return new ClaimStatus.Waiting(new LockHolder(stack, who, "deploy", NOW));
     }
+
+    @Test
+    void aRollbackGoesFirstOnceTheHolderHasWritten() throws Exception {
+        var demo = new TreeSet<>(List.of("demo"));
+        var deploy = locks.claim("1", demo, "ann", "deploy");
+        var queued = locks.claim("2", demo, "bob", "deploy");
+        var rollback = locks.claim("3", demo, "cid", "rollback");
+        assertThat(locks.status(rollback)).isInstanceOf(ClaimStatus.Waiting.class);
+
+        locks.awaitsRollout("1");
+
+        assertThat(locks.status(rollback)).isInstanceOf(ClaimStatus.Granted.class);
+        assertThat(locks.queue("demo")).extracting(LockHolder::holder).containsExactly("cid", "bob");
+        locks.release(rollback);
+        assertThat(locks.status(deploy)).isInstanceOf(ClaimStatus.Granted.class);
+        assertThat(locks.status(queued)).isInstanceOf(ClaimStatus.Waiting.class);
+    }
 }

@@ -3,6 +3,7 @@ package io.stackctl.cli.client.state;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
 import io.stackctl.view.StackPhase;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -41,5 +42,11 @@ public record StackStatus(
             Instant at,
             Optional<String> rollbackReason) {
         this(revision, name, phase, stackRevision, services, nodes, at, rollbackReason, Optional.empty());
+    }
+
+    /** The same status at a later time. */
+    public StackStatus after(Duration elapsed) {
+        return new StackStatus(
+                revision, name, phase, stackRevision, services, nodes, at.plus(elapsed), rollbackReason, failedTask);
     }
 }

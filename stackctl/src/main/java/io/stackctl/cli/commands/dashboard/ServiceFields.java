@@ -17,6 +17,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.inspect.Fields;
 import io.stackctl.release.Release;
+import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.template.Value;
@@ -132,7 +133,8 @@ final class ServiceFields {
      * empty string.
      */
     private static String rollbackScope(Service service, Optional<Stack> stack) {
-        if (service.preDeploy() || isRollingBack(service.progress())) {
+        boolean stackRollingBack = stack.flatMap(Rollbacks::unfinishedTarget).isPresent();
+        if (service.preDeploy() || stackRollingBack || isRollingBack(service.progress())) {
             return "";
         }
         var unfinishedRevision = stack.flatMap(Stack::current).filter(ServiceFields::isUnfinished);

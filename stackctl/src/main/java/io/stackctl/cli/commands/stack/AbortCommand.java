@@ -1,17 +1,18 @@
 package io.stackctl.cli.commands.stack;
 
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.StackLock;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
-import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.StackNames;
-import io.stackctl.cli.progress.Expectation;
-import io.stackctl.cli.wait.AwaitedStack;
-import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
-import java.util.List;
+import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.wire.LockHolder;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,34 +56,19 @@ public final class AbortCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         StackNames.check(stack);
-        var printer = wait.printer(context, stack);
-        try (var client = context.connect();
-                var lock = lockOption.acquire(
-                        context,
-                        client,
-                        List.of(stack),
-                        "abort",
-                        text -> printer.showMessage(text, context.clock().instant()))) {
-            var found = client.stacks().stream()
-                    .map(summary -> summary.stack())
-                    .filter(candidate -> candidate.name().equals(stack))
-                    .findFirst()
-                    .orElseThrow(() -> CommandException.error("nothing found in stack: " + stack));
-            var revision = unfinishedRevision(found);
-            var message = "aborted revision " + revision.number();
-            var started = client.rollback(stack, 0, StackInput.author(context), message, allowPending, lock);
-            RollbackText.lines(client, stack, started)
-                    .forEach(line -> printer.showMessage(line, context.clock().instant()));
-            DataLossText.print(started.dataLoss(), context, wait, printer);
-            if (wait.detach) {
-                return ExitCode.SUCCESS.number();
-            }
-            var expected = Expectation.of(started).forRollback();
-            return new DeployWait(
-                            context, client, new AwaitedStack(stack, "abort"), expected, printer, wait.timeLimit())
-                    .run()
+        try (var client = context.connect()) {
+            return new RollbackRun(context, wait, lockOption, stack, LockHolder.ABORT)
+                    .run(client, lock -> abort(client, lock))
                     .number();
         }
+    }
+
+    private Responses.DeployResult abort(ClusterClient client, StackLock lock)
+            throws CommandException, ClusterException, InterruptedException {
+        Stack found = client.stack(stack).orElseThrow(() -> CommandException.error("nothing found in stack: " + stack));
+        String message = "aborted revision " + unfinishedRevision(found).number();
+        return client.rollback(
+                stack, new RollbackIntent.Abort(), StackInput.author(context), message, allowPending, lock);
     }
 
     private static StackRevision unfinishedRevision(Stack stack) throws CommandException {

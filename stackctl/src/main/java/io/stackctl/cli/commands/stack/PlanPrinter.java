@@ -7,9 +7,11 @@ import io.stackctl.cli.progress.Expectation;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.PlacementPreview;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.Subject;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Rollout;
 import io.stackctl.template.TerminalText;
 import java.util.ArrayList;
@@ -63,6 +65,20 @@ public final class PlanPrinter {
                 + (losses.isEmpty()
                         ? ""
                         : "\n#### " + DataLossText.HEADING + "\n\n" + Markdown.codeBlock("diff", losses));
+    }
+
+    /** Hides free text, because the progress of a rollback often ends up in a pipeline's log. */
+    static List<String> rollbackSteps(String stack, List<PlanStep> steps) {
+        var plan = new StackPlan(stack, "", 0, 0, steps, List.of(), PlacementPreview.NOTHING, List.of());
+        var printer = new PlanPrinter(new Preview(plan, List.of(), List.of(), Immutable.emptyMap()), List.of(), false);
+        for (PlanStep step : steps) {
+            if (step instanceof PlanStep.Remove) {
+                printer.addObject("-", step.subject(), "not in the restored revision");
+            } else {
+                printer.addStep(step);
+            }
+        }
+        return printer.lines;
     }
 
     /** Returns the lines of the plan. The {@code dataLoss} lines are inserted before the summary. */

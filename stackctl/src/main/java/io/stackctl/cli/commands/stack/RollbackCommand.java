@@ -1,17 +1,18 @@
 package io.stackctl.cli.commands.stack;
 
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
-import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.StackNames;
-import io.stackctl.cli.progress.Expectation;
-import io.stackctl.cli.wait.AwaitedStack;
-import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
-import java.util.List;
+import io.stackctl.cluster.Stack;
+import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.wire.LockHolder;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,26 +75,25 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand 
         if (targetRevision < 0) {
             throw CommandException.error("--to must be a revision number, as shown by stackctl history");
         }
-        var printer = wait.printer(context, stack);
-        try (var client = context.connect();
-                var lock = lockOption.acquire(
-                        context,
-                        client,
-                        List.of(stack),
-                        "rollback",
-                        text -> printer.showMessage(text, context.clock().instant()))) {
-            var started =
-                    client.rollback(stack, targetRevision, StackInput.author(context), message, allowPending, lock);
-            RollbackText.lines(client, stack, started)
-                    .forEach(line -> printer.showMessage(line, context.clock().instant()));
-            DataLossText.print(started.dataLoss(), context, wait, printer);
-            if (wait.detach) {
-                return ExitCode.SUCCESS.number();
-            }
-            var expected = Expectation.of(started).forRollback();
-            return new DeployWait(context, client, new AwaitedStack(stack), expected, printer, wait.timeLimit())
-                    .run()
+        try (var client = context.connect()) {
+            RollbackIntent intent = intent(client);
+            return new RollbackRun(context, wait, lockOption, stack, LockHolder.ROLLBACK)
+                    .run(
+                            client,
+                            lock -> client.rollback(
+                                    stack, intent, StackInput.author(context), message, allowPending, lock))
                     .number();
         }
+    }
+
+    /** Reads the revision before waiting for the lock, because its holder may roll back or deploy meanwhile. */
+    private RollbackIntent intent(ClusterClient client) throws ClusterException, InterruptedException {
+        if (targetRevision > 0) {
+            return new RollbackIntent.ToRevision(targetRevision);
+        }
+        return client.stack(stack)
+                .flatMap(Stack::current)
+                .<RollbackIntent>map(seen -> new RollbackIntent.BackFrom(seen.number(), Rollbacks.isUnfinished(seen)))
+                .orElseGet(RollbackIntent.Back::new);
     }
 }

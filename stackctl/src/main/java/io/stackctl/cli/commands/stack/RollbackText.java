@@ -5,6 +5,8 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.wire.LockHolder;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,15 +18,11 @@ final class RollbackText {
     static List<String> lines(ClusterClient client, String stack, Responses.DeployResult started)
             throws InterruptedException {
         List<String> lines = new ArrayList<>(started.warnings());
-        if (!started.changed()) {
-            return lines;
-        }
         try {
-            for (var summary : client.stacks()) {
-                if (summary.stack().name().equals(stack) && !summary.stack().removing()) {
-                    lines.addAll(describe(summary.stack(), started.stackRevision()));
-                }
+            if (started.changed()) {
+                client.stack(stack).ifPresent(found -> lines.addAll(describe(found, started)));
             }
+            client.lockQueue(stack).stream().skip(1).map(RollbackText::queued).forEach(lines::add);
         } catch (ClusterException unreachable) {
             // The rollback has begun, and the exit code must report its outcome.
             lines.add("cannot show the restored revision: " + unreachable.getMessage());
@@ -32,7 +30,13 @@ final class RollbackText {
         return lines;
     }
 
-    private static List<String> describe(Stack stack, long created) {
+    static String queued(LockHolder claim) {
+        return "queued: " + claim.purpose() + " by " + claim.holder() + ", since "
+                + claim.since().truncatedTo(ChronoUnit.SECONDS) + "; it runs afterward unless you cancel it";
+    }
+
+    private static List<String> describe(Stack stack, Responses.DeployResult started) {
+        long created = started.stackRevision();
         Optional<Long> restored = stack.revisions().stream()
                 .filter(revision -> revision.number() == created)
                 .findFirst()
@@ -41,8 +45,9 @@ final class RollbackText {
             return List.of();
         }
         List<String> lines = new ArrayList<>();
-        lines.add("restoring revision " + restored.get() + " as revision " + created
-                + "; data in volumes stays as it is");
+        lines.add("leaving revision " + (created - 1) + " and restoring revision " + restored.get() + " as revision "
+                + created + "; data in volumes stays as it is");
+        lines.addAll(PlanPrinter.rollbackSteps(stack.name(), started.steps()));
         for (StackRevision undone : stack.revisions()) {
             if (undone.number() > restored.get() && undone.restores().isEmpty()) {
                 DeployBackups.backupOf(undone)

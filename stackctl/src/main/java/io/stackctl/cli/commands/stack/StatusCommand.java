@@ -11,6 +11,7 @@ import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.FormatOptions;
 import io.stackctl.cli.framework.ProgressChoice;
 import io.stackctl.cli.framework.StackNames;
+import io.stackctl.cli.framework.TerminalWidth;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cli.output.Output;
@@ -21,12 +22,14 @@ import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Stack;
 import io.stackctl.problem.Problem;
+import io.stackctl.wire.LockHolder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -95,7 +98,7 @@ public final class StatusCommand implements Callable<Integer> {
             if (wait) {
                 return await(client, reports.getFirst(), output).number();
             }
-            print(reports, output);
+            print(client, reports, output);
             return reports.stream()
                     .map(StackReport::state)
                     .min(Comparator.naturalOrder())
@@ -144,9 +147,17 @@ public final class StatusCommand implements Callable<Integer> {
         return client.webhooks().problems();
     }
 
-    private void print(List<StackReport> reports, Output output) {
+    private void print(ClusterClient client, List<StackReport> reports, Output output)
+            throws ClusterException, InterruptedException {
         if (stack != null && reports.size() == 1 && !quiet && !format.isSpecified()) {
-            context.print(StatusOutput.screen(reports.getFirst()));
+            List<LockHolder> locks = context.globals().stale ? List.of() : client.lockQueue(stack);
+            boolean terminal = context.terminal().outIsTerminal();
+            context.printColored(new StatusScreen(
+                            reports.getFirst(),
+                            locks,
+                            terminal ? OptionalInt.of(TerminalWidth.ofOutput(context)) : OptionalInt.empty(),
+                            terminal && context.color())
+                    .text());
             return;
         }
         var listing = new Listing(StatusOutput.STACKS, output, quiet && !wait);
@@ -173,7 +184,7 @@ public final class StatusCommand implements Callable<Integer> {
                 .ignoring(report.deploy().skippedServices())
                 .run();
         if (format.isSpecified()) {
-            print(read(client), output);
+            print(client, read(client), output);
         }
         return code;
     }

@@ -1,0 +1,127 @@
+package io.stackctl.release.rollback;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.release.Release;
+import io.stackctl.spec.ServiceSpec;
+import java.util.Optional;
+
+/** Recognizes the rollbacks in a stack's history, and the manual updates that a rollback undoes first. */
+public final class Rollbacks {
+    private Rollbacks() {}
+
+    public static Optional<StackRevision> revision(Stack stack, long number) {
+        return stack.revisions().stream()
+                .filter(revision -> revision.number() == number)
+                .findFirst();
+    }
+
+    public static boolean isUnfinished(StackRevision revision) {
+        return revision.result() == StackRevision.Result.ROLLING || revision.result() == StackRevision.Result.PAUSED;
+    }
+
+    /** The converged revision that the current, unfinished one is restoring. */
+    public static Optional<Long> unfinishedTarget(Stack stack) {
+        return stack.current().filter(Rollbacks::isUnfinished).flatMap(current -> target(stack, current));
+    }
+
+    /** Looks through manual changes that joined a rollback, and through canceled deploys that interrupted one. */
+    public static Optional<Long> target(Stack stack, StackRevision revision) {
+        if (revision.origin() instanceof RevisionOrigin.ManualChange) {
+            return revision(stack, revision.number() - 1)
+                    .filter(Rollbacks::neverSettled)
+                    .flatMap(joined -> target(stack, joined));
+        }
+        Optional<StackRevision> unsettled = revision.restores()
+                .filter(number -> number < revision.number())
+                .flatMap(number -> revision(stack, number))
+                .filter(Rollbacks::neverSettled);
+        return unsettled.isPresent() ? target(stack, unsettled.get()) : revision.restores();
+    }
+
+    private static boolean neverSettled(StackRevision revision) {
+        return revision.result() != StackRevision.Result.SETTLED;
+    }
+
+    /** The requested rollback or abort that directly followed the revision. */
+    public static Optional<StackRevision> endedBy(Stack stack, long number) {
+        return revision(stack, number + 1)
+                .filter(next -> next.restores().isPresent() && next.origin() instanceof RevisionOrigin.Requested);
+    }
+
+    public static String requester(StackRevision revision) {
+        String name = revision.author().isEmpty() ? revision.caller() : revision.author();
+        return name.isEmpty() ? "another client" : name;
+    }
+
+    /**
+     * The spec that the service ran before a manual update that has not converged. A restart or scaling does not count,
+     * because it only fails if the release does.
+     */
+    public static Optional<SpecKey> beforeUnfinishedUpdate(Release release, Service service) {
+        boolean updating = direction(service).equals(Optional.of(Progress.Direction.FORWARD));
+        boolean manual = release.key(service.id())
+                .filter(key -> differsFrom(release, service, key))
+                .isPresent();
+        if (!updating || !manual || release.revision().origin().skips(service.name())) {
+            return Optional.empty();
+        }
+        return service.previous()
+                .map(version -> new SpecKey(service.id(), version))
+                .filter(key -> differsFrom(release, service, key));
+    }
+
+    /** Whether the service is returning, or has returned by itself, from a manual update since the revision. */
+    public static boolean isUndoingUpdate(Release release, Service service) {
+        if (!service.updatedAt().isAfter(release.revision().at())) {
+            return false;
+        }
+        if (service.progress() instanceof Progress.RolledBack rolledBack) {
+            return rolledBack.failed() && rolledBack.at().isAfter(service.updatedAt());
+        }
+        return direction(service).equals(Optional.of(Progress.Direction.BACK))
+                && release.key(service.id())
+                        .filter(key -> service.version().compareTo(key.version()) >= 0)
+                        .isPresent();
+    }
+
+    /** Empty if the service's rollout has ended. */
+    public static Optional<Progress.Direction> direction(Service service) {
+        return switch (service.progress()) {
+            case Progress.Rolling rolling -> Optional.of(rolling.direction());
+            case Progress.Paused paused -> Optional.of(paused.direction());
+            case Progress.Settled _, Progress.RolledBack _ -> Optional.empty();
+        };
+    }
+
+    private static boolean differsFrom(Release release, Service service, SpecKey key) {
+        ServiceSpec running = release.cluster().spec(service);
+        return release.cluster()
+                .specs()
+                .get(key)
+                .filter(other -> !other.withForceUpdate(running.forceUpdate())
+                        .withMode(running.mode())
+                        .normalized()
+                        .equals(running.normalized()))
+                .isPresent();
+    }
+
+    /** Whether the service's spec has worked before: an earlier revision converged with it, or its own rollback restores it. */
+    public static boolean restoresConvergedSpec(ClusterState state, Service service) {
+        Optional<Release> release = Release.of(state, service).filter(found -> found.controlsRolloutOf(service));
+        if (release.isEmpty()) {
+            return direction(service).equals(Optional.of(Progress.Direction.BACK));
+        }
+        ServiceSpec spec = state.spec(service);
+        return release.get().stack().revisions().stream()
+                .filter(revision -> !neverSettled(revision))
+                .flatMap(revision -> Release.key(revision, service.id()).stream())
+                .flatMap(key -> state.specs().get(key).stream())
+                .anyMatch(spec::keepsTasksOf);
+    }
+}

@@ -1,0 +1,5 @@
+/** What a rollback undoes, judged from a stack's history. */
+@NullMarked
+package io.stackctl.release.rollback;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,175 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.listing.Cells;
+import io.stackctl.cli.listing.RevisionRows;
+import io.stackctl.cli.listing.RowBuilder;
+import io.stackctl.cli.output.Layout;
+import io.stackctl.cli.output.Listing;
+import io.stackctl.cli.output.Output;
+import io.stackctl.cli.output.WordWrap;
+import io.stackctl.cli.progress.HeldUpdates;
+import io.stackctl.cli.progress.RolloutWaits;
+import io.stackctl.cli.progress.ServiceHealth;
+import io.stackctl.cli.progress.WaysOut;
+import io.stackctl.cli.wait.AwaitedStack;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.problem.Problem;
+import io.stackctl.problem.ProblemKind;
+import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.rollout.ServiceVerdict;
+import io.stackctl.template.TerminalText;
+import io.stackctl.template.Value;
+import io.stackctl.view.StackPhase;
+import io.stackctl.wire.LockHolder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+
+/**
+ * Formats one stack's report for people.
+ *
+ * @param locks the holder of the stack's lock, and those that wait for it
+ * @param width the terminal's columns; empty if lines must not be wrapped
+ */
+record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt width, boolean color) {
+    private static final Layout SERVICES = Layout.of(
+            "{{.Name}}\t{{.Replicas}}\t{{.Verdict}}\t{{.Image}}",
+            "",
+            "",
+            "Name",
+            "SERVICE",
+            "Replicas",
+            "REPLICAS",
+            "Verdict",
+            "VERDICT",
+            "Image",
+            "IMAGE");
+
+    String text() {
+        var text = new StringBuilder(headline());
+        report.deploy().stack().current().ifPresent(revision -> text.append(line("", describe(revision))));
+        locks.stream().findFirst().ifPresent(holder -> text.append(line("", holder.toString())));
+        locks.stream().skip(1).forEach(claim -> text.append(line("", RollbackText.queued(claim))));
+        text.append('\n').append(table());
+        text.append(paragraph(
+                new RolloutWaits(report.status(), report.deploy().stack().current()).lines()));
+        for (Problem problem : report.problems()) {
+            String message = problem.message().isEmpty() ? "" : ": " + problem.message();
+            text.append('\n').append(line("", problem.kind().label() + " " + problem.subject() + message));
+            if (!problem.remedy().text().isEmpty()) {
+                text.append(line("  fix: ", problem.remedy().text()));
+            }
+        }
+        return text.append(paragraph(nextSteps())).toString();
+    }
+
+    private String headline() {
+        StackReport.State state = report.state();
+        String label = state.label().replace('-', ' ') + (state == StackReport.State.CONVERGING ? course() : "");
+        String code = switch (state) {
+            case QUARANTINED, FAILED, DEGRADED -> "31";
+            case ROLLED_BACK, PAUSED, CONVERGING, CANARY, STOPPED -> "33";
+            case CONVERGED -> "32";
+        };
+        return report.status().name() + ": " + (color ? "\u001b[" + code + "m" + label + "\u001b[0m" : label) + "\n";
+    }
+
+    /** Keeps "converging" from contradicting a failure that is listed below it. */
+    private String course() {
+        Optional<Long> target = Rollbacks.unfinishedTarget(report.deploy().stack());
+        if (target.isPresent()) {
+            return " (rolling back to revision " + target.get() + ")";
+        }
+        return report.problems().stream().anyMatch(problem -> problem.kind() == ProblemKind.DEPLOY_FAILED)
+                ? " (an update has failed)"
+                : "";
+    }
+
+    private String describe(StackRevision revision) {
+        String header = "revision " + revision.number()
+                + revision.restores()
+                        .map(number -> " (restores " + number + ")")
+                        .orElse("") + ", "
+                + Cells.lowercaseAgo(revision.at(), report.status().at());
+        if (revision.origin() instanceof RevisionOrigin.AutomaticRollback) {
+            // Its message is listed as a problem.
+            return header;
+        }
+        String author = RevisionRows.authorAndCaller(revision);
+        return header
+                + (author.isEmpty() ? "" : " by " + author)
+                + (revision.message().isEmpty() ? "" : ": " + revision.message());
+    }
+
+    /** The details are appended separately, so that they wrap within their column. */
+    private String table() {
+        List<ServiceState> services = report.status().services();
+        List<String> rows = new Listing(SERVICES, new Output.Table(Optional.empty()), false)
+                .print(services.stream().map(this::row).toList())
+                .lines()
+                .toList();
+        String cell = "%-" + (rows.stream().mapToInt(String::length).max().orElse(0) + 3) + "s";
+        var text = new StringBuilder(cell.formatted(rows.getFirst()) + "DETAIL\n");
+        for (int index = 0; index < services.size(); index++) {
+            text.append(line(cell.formatted(rows.get(index + 1)), StatusOutput.detail(report, services.get(index))));
+        }
+        return text.toString();
+    }
+
+    private Value.Struct row(ServiceState service) {
+        ServiceVerdict verdict = report.verdict(service);
+        boolean recovering = verdict instanceof ServiceVerdict.Up
+                && report.health(service).state() == ServiceHealth.State.RESTARTING;
+        return new RowBuilder()
+                .put("Name", service.name())
+                .put("Replicas", StatusOutput.replicas(report, service))
+                .put("Verdict", recovering ? "recovering" : StatusOutput.label(verdict))
+                .put(
+                        "Image",
+                        TerminalText.singleLine(Cells.withoutDigestIfTagged(
+                                service.spec().container().image())))
+                .row();
+    }
+
+    private List<String> nextSteps() {
+        Stack stack = report.deploy().stack();
+        var steps = new ArrayList<>(HeldUpdates.notes(report.services()));
+        switch (report.state()) {
+            case CONVERGING -> steps.add("Follow it with: " + new AwaitedStack(stack.name()).followCommand());
+            case STOPPED -> steps.add("Start it with: stackctl start " + stack.name());
+            case FAILED, DEGRADED -> steps.add("Show the tasks with: stackctl ps --no-trunc " + stack.name());
+            case CANARY, PAUSED, ROLLED_BACK, QUARANTINED, CONVERGED -> {}
+        }
+        steps.addAll(WaysOut.ofRollouts(stack, report.services()));
+        steps.addAll(WaysOut.ofEndedTasks(report.status()));
+        if (report.status().phase() == StackPhase.SETTLED
+                && stack.settledBefore().isPresent()
+                && stack.revisions().getLast().restores().isEmpty()) {
+            steps.add("If this release is wrong, undo it with: stackctl rollback " + stack.name());
+        }
+        return steps;
+    }
+
+    private String paragraph(List<String> lines) {
+        return lines.isEmpty()
+                ? ""
+                : lines.stream().map(text -> line("", text)).collect(Collectors.joining("", "\n", ""));
+    }
+
+    private String line(String prefix, String text) {
+        String safe = TerminalText.singleLine(text);
+        if (width.isEmpty() || prefix.length() + safe.length() <= width.getAsInt()) {
+            return prefix + safe + "\n";
+        }
+        if (prefix.length() > width.getAsInt() / 2) {
+            return prefix.stripTrailing() + "\n" + String.join("\n", WordWrap.hanging("  ", safe, width.getAsInt()))
+                    + "\n";
+        }
+        return String.join("\n", WordWrap.hanging(prefix, safe, width.getAsInt())) + "\n";
+    }
+}

@@ -1,0 +1,124 @@
+package io.stackctl.cli.progress;
+
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.StackStatus;
+import io.stackctl.cli.output.Durations;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.problem.TaskFailureCause;
+import io.stackctl.rollout.MoveBudget;
+import io.stackctl.rollout.ProgressDeadline;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Explains what the rollouts and moves of a stack wait for, and until when. {@code revision} is the current one, if it is known. */
+public record RolloutWaits(StackStatus status, Optional<StackRevision> revision) {
+    public List<String> lines() {
+        return status.services().stream()
+                .filter(service ->
+                        !service.service().removing() && !service.service().stopped())
+                .flatMap(service -> Stream.concat(rolloutWait(service).stream(), heldDrain(service).stream())
+                        .map(text -> service.name() + ": " + text))
+                .toList();
+    }
+
+    private Optional<String> rolloutWait(ServiceState service) {
+        if (!(service.service().progress() instanceof Progress.Rolling rolling)) {
+            return Optional.empty();
+        }
+        List<Place> updated = Place.all(service.tasks()).stream()
+                .filter(place -> place.newest().alive()
+                        && place.newest().occupiesSlot()
+                        && place.newest().version().equals(service.service().version()))
+                .toList();
+        Optional<Task> starting = updated.stream()
+                .map(Place::newest)
+                .filter(task -> !(task.serving() instanceof Serving.In))
+                .findFirst();
+        if (starting.isPresent()) {
+            return Optional.of(startWait(service, rolling, starting.get()));
+        }
+        return updated.stream()
+                .flatMap(place -> monitorWait(service, rolling, place).stream())
+                .findFirst();
+    }
+
+    private String startWait(ServiceState service, Progress.Rolling rolling, Task task) {
+        String reason = TaskDescriptions.waitReason(task, service, status.nodes(), status.at());
+        boolean awaitsHealth = task.status().activity().isProcessStarted() && TaskDescriptions.hasHealthcheck(service);
+        String state = label(task)
+                + (awaitsHealth
+                        ? " has not passed its health check yet"
+                        : " is " + TaskDescriptions.state(task, service))
+                + (reason.isEmpty() ? "" : " (" + reason + ")");
+        if (task.waitsFor(WaitReason.Dependency.class)) {
+            return state;
+        }
+        Optional<Instant> timeout = revision.flatMap(StackRevision::deadline)
+                .filter(time -> rolling.direction() == Progress.Direction.FORWARD
+                        && rolling.startedAt().isBefore(time)
+                        && ProjectLifecycle.applies(service.spec()));
+        return state + "; it fails in " + until(ProgressDeadline.of(service.spec(), rolling, task, timeout))
+                + " at the latest";
+    }
+
+    private Optional<String> monitorWait(ServiceState service, Progress.Rolling rolling, Place place) {
+        ServiceSpec spec = service.spec();
+        Task task = place.newest();
+        boolean forward = rolling.direction() == Progress.Direction.FORWARD;
+        Rollout policy = forward ? spec.update() : spec.rollback();
+        Optional<Duration> probation = SlotHealth.probation(spec, place, task)
+                .or(() -> SlotHealth.inheritedProbation(spec, place).filter(_ -> forward));
+        Duration wait = probation.orElse(Collections.max(List.of(policy.monitor(), policy.delay())));
+        return task.status()
+                .runningSince()
+                .map(since -> since.plus(wait))
+                .filter(status.at()::isBefore)
+                .map(end ->
+                        label(task) + (probation.isPresent() ? " follows a crash, and must stay up" : " is monitored")
+                                + " for another " + until(end));
+    }
+
+    private Optional<String> heldDrain(ServiceState service) {
+        Optional<Node> drained = status.nodes().stream()
+                .filter(node -> node.availability() == Node.Availability.DRAIN && servesOn(service, node))
+                .findFirst();
+        Predicate<NodeId> lost = id -> status.nodes().stream()
+                .noneMatch(node -> node.id().equals(id) && node.status().state() != Node.State.DOWN);
+        return drained.flatMap(
+                node -> MoveBudget.holdingBack(service.spec(), Place.all(service.tasks()), lost, status.at())
+                        .map(cause -> "the drain of " + node.description().hostname()
+                                + " is held until its failing task is up: " + TaskFailureCause.whyNotUp(cause)));
+    }
+
+    private static boolean servesOn(ServiceState service, Node node) {
+        return service.tasks().stream()
+                .anyMatch(task ->
+                        task.serving() instanceof Serving.In && task.node().equals(Optional.of(node.id())));
+    }
+
+    private String label(Task task) {
+        return new SlotView(task.slot(), Optional.of(task), Optional.empty(), SlotView.Stage.IN_PROGRESS)
+                .label(status.nodes());
+    }
+
+    private String until(Instant time) {
+        return Durations.brief(Duration.ofSeconds(
+                Math.max(1, Duration.between(status.at(), time).toSeconds())));
+    }
+}

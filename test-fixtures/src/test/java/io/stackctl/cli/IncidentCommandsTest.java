@@ -1,0 +1,128 @@
+package io.stackctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.node.FakeRuntime;
+import io.stackctl.node.agent.ProcessCluster;
+import io.stackctl.node.docker.RuntimeFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands that end a bad release, against a real manager and agent. */
+class IncidentCommandsTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    /** The fake engine never reports a result for it. */
+    private static final String HANGS = "healthcheck: {test: [CMD, check]}";
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private ProcessCluster cluster;
+
+    @BeforeEach
+    void deployFirstRevision() throws Exception {
+        cluster = new ProcessCluster(directory);
+        cluster.engine().addImage("app:1");
+        cluster.engine().addImage("app:2");
+        run(0, deploy("app:1", ""));
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"abort", "rollback", "rollback --to 1"})
+    void theWayOutTakesOverFromAWaitingDeploy(String command) throws Exception {
+        var pipeline = inBackground(deploy("app:2", HANGS));
+        awaitStatus("has not passed its health check yet; it fails in");
+        var queued = inBackground(deploy("app:1", ""));
+        awaitStatus("queued: deploy by tester");
+        assertThat(run(5, "status shop"))
+                .contains("locked by tester", "app:2", "Roll back with: stackctl rollback shop");
+
+        assertThat(run(0, command + " --lock-wait 0 shop"))
+                .contains("leaving revision 2 and restoring revision 1", "app:2 -> app:1", "queued: deploy by tester");
+
+        assertThat(pipeline.get().code()).isEqualTo(7);
+        assertThat(pipeline.get().err()).containsPattern("tester.* rolled the stack back to revision 1");
+        assertThat(queued.get().code()).isZero();
+        assertThat(run(0, "service inspect shop_web")).doesNotContain("rollback_completed");
+    }
+
+    @Test
+    void aRollbackNamesWhatItOverridesAndHidesFreeText() throws Exception {
+        run(0, deploy("app:2", "environment: {GREETING: private}"));
+        run(0, "scale shop_web=4");
+        run(0, "stop shop");
+
+        assertThat(run(0, "rollback shop"))
+                .contains("manual changes to service shop_web", "4 -> 1", "stopped", "GREETING")
+                .doesNotContain("private");
+    }
+
+    @Test
+    void anUnchangedDeployRetriesAReplicaThatHasGivenUpAndNeverRollsItBack() throws Exception {
+        run(0, deploy("app:2", ""));
+        cluster.engine().fail(FakeRuntime.Verb.START, new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "no device"));
+        cluster.engine()
+                .exit(
+                        run(0, "ps -q --no-trunc --filter desired-state=running shop")
+                                .strip(),
+                        1);
+        awaitStatus("Start it again with: stackctl restart shop_web");
+        int attempts = cluster.engine().calls(FakeRuntime.Verb.START);
+
+        run(4, deploy("app:2", ""));
+        assertThat(cluster.engine().calls(FakeRuntime.Verb.START)).isEqualTo(attempts + 1);
+        cluster.engine().succeed(FakeRuntime.Verb.START);
+        run(0, deploy("app:2", ""));
+
+        assertThat(run(4, "status shop")).contains("revision 2,", "app:2", "1/1", "recovering");
+    }
+
+    private String deploy(String image, String key) throws IOException {
+        Path file = Files.writeString(Files.createTempFile(directory, "stack", ".yml"), """
+                services:
+                  web:
+                    image: %s
+                    x-drain: 0s
+                    deploy:
+                      update_config: {monitor: 1ms, failure_action: rollback}
+                      rollback_config: {monitor: 1ms}
+                      restart_policy: {delay: 1ms, max_attempts: 1}
+                    %s
+                """.formatted(image, key));
+        return "deploy --resolve-image never --timeout 2m -c " + file + " shop";
+    }
+
+    private void awaitStatus(String text) {
+        Await.until(
+                "the status shows: " + text,
+                LIMIT,
+                () -> ProcessRun.of(cluster, "status", "shop").out().contains(text));
+    }
+
+    private CompletableFuture<ProcessRun> inBackground(String line) {
+        return CompletableFuture.supplyAsync(
+                () -> ProcessRun.of(cluster, line.split(" ", -1)), Thread::startVirtualThread);
+    }
+
+    private String run(int code, String line) {
+        var run = ProcessRun.of(cluster, line.split(" ", -1));
+        assertThat(run.code()).as("%s: %s", line, run).isEqualTo(code);
+        return run.out() + run.err();
+    }
+}

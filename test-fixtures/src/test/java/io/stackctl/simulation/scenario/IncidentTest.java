@@ -1,0 +1,137 @@
+package io.stackctl.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.plan.PlanContext;
+import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.plan.StackPlan;
+import io.stackctl.plan.StackRollback;
+import io.stackctl.release.ReleaseState;
+import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.simulation.operator.OperatorCommand;
+import io.stackctl.simulation.operator.OperatorScenario;
+import io.stackctl.view.StackPhase;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Getting out of a bad release, in simulated time. */
+class IncidentTest {
+    private static final OperatorCommand ROLLBACK = new OperatorCommand.Rollback("a", 0);
+
+    private final ReleaseSteps steps = new ReleaseSteps(OperatorScenario.ofNodes(2));
+
+    @BeforeEach
+    void deployTwoRevisions() {
+        steps.deploy("web good:1 replicas=3", "api good:1");
+        steps.deploy("web good:2 replicas=3", "api good:2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"running", "paused", "stopped", "updated"})
+    void aRepeatedRollbackContinues(String interruption) {
+        steps.accepted(ROLLBACK);
+        pass(2);
+        switch (interruption) {
+            case "paused" -> steps.accepted(new OperatorCommand.Operate(Operation.PAUSE, "a", ""));
+            case "stopped" -> steps.accepted(new OperatorCommand.Operate(Operation.STOP, "a", ""));
+            case "updated" -> steps.accepted(new OperatorCommand.Update("a", "web", "broken:3", 0));
+            default -> {}
+        }
+
+        steps.accepted(ROLLBACK);
+
+        assertConvergesTo("a_api good:1 x2", "a_web good:1 x3");
+    }
+
+    @Test
+    void abortUndoesAnUnfinishedRollback() {
+        steps.accepted(ROLLBACK);
+        steps.accepted(new OperatorCommand.Abort("a"));
+
+        assertConvergesTo("a_api good:2 x2", "a_web good:2 x3");
+    }
+
+    @Test
+    void aRollbackThatWaitedForAnotherOneChangesNothingButALaterOneWarns() {
+        steps.accepted(ROLLBACK);
+        steps.outcome();
+
+        assertThat(plan(new RollbackIntent.BackFrom(2, false)).changes()).isEmpty();
+        assertThat(plan(new RollbackIntent.BackFrom(3, true)).changes()).isEmpty();
+        StackPlan again = plan(new RollbackIntent.BackFrom(3, false));
+        assertThat(restored(again)).contains(2L);
+        assertThat(again.warnings().getFirst()).startsWith("revision 2 was rolled back at ");
+    }
+
+    @Test
+    void aRollbackThatWaitedForADeployDoesNotReturnToWhatTheOperatorSaw() {
+        steps.begin("web good:3 replicas=3", "api good:2");
+
+        assertThat(restored(plan(new RollbackIntent.BackFrom(2, false)))).contains(1L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"broken:4, 1", "broken:4, 30", "hanging:4, 10"})
+    void aFailedServiceUpdateIsUndoneAlone(String image, int seconds) {
+        steps.accepted(new OperatorCommand.Scale("a", "api", 4));
+        steps.accepted(new OperatorCommand.Update("a", "web", "good:3", 0));
+        steps.scenario.comesToRest();
+        steps.accepted(new OperatorCommand.Update("a", "web", image, 0));
+        pass(seconds);
+        steps.accepted(ROLLBACK);
+        if (steps.state() != ReleaseState.SETTLED) {
+            steps.accepted(ROLLBACK);
+        }
+
+        assertConvergesTo("a_api good:2 x4", "a_web good:3 x3");
+    }
+
+    @Test
+    void aCrashOfTheBadVersionDoesNotSlowTheRollbackDown() {
+        pass(60);
+        Task victim = steps.world.tasks().stream()
+                .filter(task -> task.phase() == Phase.RUNNING && task.slot().equals(new Slot.Replica(3)))
+                .findFirst()
+                .orElseThrow();
+        var agent = Objects.requireNonNull(steps.world.agents.get(victim.node().orElseThrow()));
+        agent.become(victim.key(), Objects.requireNonNull(agent.containers.get(victim.key())), Phase.FAILED);
+        pass(10);
+
+        steps.accepted(ROLLBACK);
+        pass(35);
+
+        assertThat(steps.state()).isEqualTo(ReleaseState.SETTLED);
+    }
+
+    private void assertConvergesTo(String... services) {
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
+        assertThat(steps.services()).containsExactly(services);
+    }
+
+    private StackPlan plan(RollbackIntent intent) {
+        var context = new PlanContext(steps.world.now, steps.world.leader::newId, "", "", Optional.empty());
+        return ComposeCluster.accepted(StackRollback.forIntent(steps.world.state, "a", intent, false, context));
+    }
+
+    private Optional<Long> restored(StackPlan plan) {
+        return StackPhase.find(steps.world.state.with(plan.changes()), "a", false)
+                .orElseThrow()
+                .revisions()
+                .getLast()
+                .restores();
+    }
+
+    private void pass(int seconds) {
+        steps.world.settle(Duration.ofSeconds(seconds));
+    }
+}
