@@ -68,7 +68,7 @@ class ClusterShutdownTest {
                 .exec()
                 .getFirst()
                 .getId();
-        long pid = first.host()
+        Long pid = first.host()
                 .engine()
                 .client()
                 .inspectContainerCmd(container)

@@ -136,7 +136,7 @@ final class RunTemplate {
         if (result != StackRevision.Result.PAUSED && result != StackRevision.Result.FAILED) {
             return;
         }
-        Optional<String> rollback = new AwaitedStack(stack).rollbackCommand(client);
+        Optional<String> rollback = fetchStack().flatMap(Stack::settledBefore).map(_ -> "stackctl rollback " + stack);
         throw CommandException.error("run cannot add service " + shortName + " because the release of stack " + stack
                 + " has failed or is paused; complete a deploy first"
                 + rollback.map(", or roll back with: "::concat).orElse(""));
