@@ -58,16 +58,20 @@
     <tests.compile.skip>${maven.test.skip}</tests.compile.skip>
     <stackctl.test.reports>surefire-reports</stackctl.test.reports>
     <!-- Huge pages avoid many page faults in virtual machines. The option exists only on Linux. -->
-    <stackctl.test.argLine>-Dcom.google.protobuf.use_unsafe_pre22_gencode --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dorg.slf4j.simpleLogger.defaultLogLevel=warn</stackctl.test.argLine>
+    <stackctl.test.argLine>-Dcom.google.protobuf.use_unsafe_pre22_gencode --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Duser.language=en -Duser.country=US -Duser.timezone=UTC -Xss1m -Dstackctl.test.hang.minutes=${stackctl.test.hang.minutes}</stackctl.test.argLine>
     <!-- Seconds until a test process is killed. Before that, a test that hangs fails with a thread dump. -->
     <stackctl.test.limit>14400</stackctl.test.limit>
+    <!-- The time limit of a test. Shorter limits against hangs scale with it; see HangLimits. -->
+    <stackctl.test.hang.minutes>15</stackctl.test.hang.minutes>
     <stackctl.test.junit>
-      junit.jupiter.execution.timeout.default = 15 m
+      junit.jupiter.execution.timeout.default = ${stackctl.test.hang.minutes} m
       junit.jupiter.execution.timeout.threaddump.enabled = true
     </stackctl.test.junit>
 
-    <!-- Surefire runs the tests that have no tag. Failsafe runs the others, selected by the profiles of test-fixtures and cluster-node. -->
-    <unit.groups>none()</unit.groups>
+    <!-- Surefire runs the tests that have no tag, or only "slow". Failsafe runs the others, selected by the profiles of test-fixtures and cluster-node. -->
+    <unit.groups>none() | slow</unit.groups>
+    <!-- On a disk. On a tmpfs, which /tmp often is, the code that copies volumes takes other paths. -->
+    <unit.tmpdir>/var/tmp</unit.tmpdir>
     <unit.skip>${maven.test.skip}</unit.skip>
     <unit.forks>2</unit.forks>
   </properties>
@@ -185,7 +189,14 @@
           <version>3.6.1</version>
           <configuration>
             <!-- Unit tests run each line only a few times, so the optimizing compiler costs more than it saves. -->
-            <argLine>${stackctl.test.argLine} -XX:TieredStopAtLevel=1</argLine>
+            <argLine>${stackctl.test.argLine} -XX:TieredStopAtLevel=1 -Djava.io.tmpdir=${unit.tmpdir}</argLine>
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+              <LANGUAGE>C</LANGUAGE>
+              <TZ>UTC</TZ>
+              <!-- glibc would reuse a larger stack for a thread that asks for a small one. -->
+              <GLIBC_TUNABLES>glibc.pthread.stack_cache_size=0</GLIBC_TUNABLES>
+            </environmentVariables>
             <groups>${unit.groups}</groups>
             <skip>${unit.skip}</skip>
             <forkCount>${unit.forks}</forkCount>
@@ -203,6 +214,11 @@
           <version>3.6.1</version>
           <configuration>
             <includes><include>**/*Test.java</include></includes>
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+              <LANGUAGE>C</LANGUAGE>
+              <TZ>UTC</TZ>
+            </environmentVariables>
             <!-- Failsafe adds to an existing summary, so a failure in one run would also fail all later runs. -->
             <summaryFile>${project.build.directory}/failsafe-reports/summary-${maven.build.timestamp}.xml</summaryFile>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -320,7 +336,7 @@
       </build>
     </profile>
     <profile>
-      <!-- For the edit-compile loop: no Error Prone and no format check. Run ./verify before merging. -->
+      <!-- For the edit-compile loop: no Error Prone and no format check. Run ./verify build before merging. -->
       <id>quick</id>
       <properties><spotless.check.skip>true</spotless.check.skip></properties>
       <build>

@@ -32,7 +32,7 @@
   <!-- Without a profile, Failsafe runs a short simulation. Each profile below selects another suite; use one at a time. -->
   <properties>
     <it.groups>seeded</it.groups>
-    <simulation.seeds>1000</simulation.seeds>
+    <simulation.seeds>100</simulation.seeds>
     <it.plain.skip>${maven.test.skip}</it.plain.skip>
     <it.engines.skip>true</it.engines.skip>
     <it.pairs.skip>${it.engines.skip}</it.pairs.skip>

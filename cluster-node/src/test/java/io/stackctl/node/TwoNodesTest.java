@@ -52,10 +52,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A manager and nodes that join it, in one process, using the real protocol and certificates. */
+@Tag("slow")
 class TwoNodesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final NodeId MANAGER = new NodeId("manager1");

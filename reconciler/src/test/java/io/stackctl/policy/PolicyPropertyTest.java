@@ -31,12 +31,14 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Generates stacks, grants, names and templates, and compares the policy's verdict with what nodes would really expand. {@code
  * -Dpolicy.seed=N} replays one seed.
  */
+@Tag("slow")
 class PolicyPropertyTest {
     private static final int SEEDS = 3_000;
     private static final List<String> STACKS =

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.ArgSpec;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Pastes secrets into every option and argument of the command model, and into every documented variable. */
+@Tag("slow")
 class SecretsInErrorsTest {
     private static final String MARKER = "Zq7Marker0Xw9Kd3Vb5Tn8Lp";
     private static final String PEM = "# Client\n-----BEGIN PRIVATE KEY-----\n" + MARKER + "//" + MARKER + "\n" + MARKER

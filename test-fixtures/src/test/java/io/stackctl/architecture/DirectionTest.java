@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that dependencies point toward the specs and form no cycles. */
+@Tag("slow")
 class DirectionTest {
     private static final String DAEMON = "io.stackctl.node";
 

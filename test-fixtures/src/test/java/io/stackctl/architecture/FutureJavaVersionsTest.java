@@ -2,11 +2,13 @@ package io.stackctl.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Checks for constructs that Java 25 accepts, but that later versions warn about and will eventually reject. */
+@Tag("slow")
 class FutureJavaVersionsTest {
     @Test
     void whatIsFilledByReflectionIsNotFinal() {

@@ -5,9 +5,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClass.Predicates;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that class names are descriptive. A class that needs a generic suffix should be split. */
+@Tag("slow")
 class NamingTest {
     private static final String GENERATED = "io.stackctl.wire.proto..";
 

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.Timer;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the core is deterministic: no clock, randomness, threads, files or unspecified iteration order. */
+@Tag("slow")
 class PurityTest {
     /** Nondeterministic methods, as owner and name. */
     private static final List<String> IMPURE = List.of(

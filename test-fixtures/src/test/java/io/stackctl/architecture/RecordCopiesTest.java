@@ -12,12 +12,14 @@ import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.domain.JavaField;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A record keeps its released constructors, so a builder that lacks a new component still compiles, and would reset that
  * component in every copy.
  */
+@Tag("slow")
 class RecordCopiesTest {
     private static final JavaClasses COPIES =
             Modules.CLASSES.that(resideInAnyPackage(Modules.RECORD_COPIES).and(not(simpleName("package-info"))));

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Names the places that a new component of a service spec has not reached yet. */
+@Tag("slow")
 class SpecFieldCoverageTest {
     /** Parts with a text form, which is what the classes below use. */
     private static final Set<String> WHOLE = Set.of("Constraint", "ContentVersion", "Ipv4Address", "SubmittedForm");

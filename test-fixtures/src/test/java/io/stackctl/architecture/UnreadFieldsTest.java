@@ -16,9 +16,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that every field that a user can set is read by code that acts on it, and is not silently ignored. */
+@Tag("slow")
 class UnreadFieldsTest {
     /** Packages that only copy, transport, compare, validate or display a spec, with their subpackages. */
     private static final List<String> CARRIERS = List.of(

@@ -6,9 +6,11 @@ import io.stackctl.node.agent.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class HistoryChangesTest {
     @TempDir
     private Path directory = Path.of("");
@@ -32,7 +34,7 @@ class HistoryChangesTest {
                         image: app:1
                         environment: {DB_PASSWORD: one}
                         deploy: {update_config: {monitor: 1ms}}
-                      old: {image: app:1}
+                      old: {image: app:1, deploy: {update_config: {monitor: 1ms}}}
                     """, "first");
             deploy(cluster, """
                     services:
@@ -40,7 +42,7 @@ class HistoryChangesTest {
                         image: app:2
                         environment: {DB_PASSWORD: two}
                         deploy: {update_config: {monitor: 1ms}}
-                      cache: {image: app:1}
+                      cache: {image: app:1, deploy: {update_config: {monitor: 1ms}}}
                     """, "second");
 
             var shown = ProcessRun.of(cluster, "history", "--changes", "demo").out();

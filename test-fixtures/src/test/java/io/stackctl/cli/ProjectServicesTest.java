@@ -26,10 +26,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that act on some of a project's services, against a real manager. */
+@Tag("slow")
 class ProjectServicesTest {
     private static final String SHOP = """
             services:

@@ -3,6 +3,7 @@ package io.stackctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.fixtures.HangLimits;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.engineapi.calls.ControlChanges;
 import io.stackctl.spec.Mode;
@@ -100,7 +101,7 @@ class RequestLimitsTest {
         var before = cpuTime();
         assertThat(run("service create -d --name web -p 1-65535:1-65535 app:1").err())
                 .contains("too many published ports: the limit is 5000");
-        assertThat(cpuTime().minus(before)).isLessThan(Duration.ofSeconds(15));
+        assertThat(cpuTime().minus(before)).isLessThan(HangLimits.scaled(Duration.ofSeconds(15)));
     }
 
     /** Covers the CLI and the manager. Unlike elapsed time, it does not grow when other processes are busy. */

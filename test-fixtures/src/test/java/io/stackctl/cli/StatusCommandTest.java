@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code status} against a real manager and agent. */
+@Tag("slow")
 class StatusCommandTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String UNPLACEABLE = "placement: {constraints: [node.labels.absent==1]}";

@@ -57,10 +57,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests tcp:// connections with a client certificate against a real in-process manager and its port. */
+@Tag("slow")
 class TcpHostTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final NodeId MANAGER = new NodeId("manager1");

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which volumes and copies {@code rm --volumes} and {@code volume move} act on. */
+@Tag("slow")
 class VolumeSelectionTest {
     private static final Map<String, String> OF_SHOP = Map.of("com.docker.stack.namespace", "shop");
 

@@ -91,7 +91,6 @@ class ComposeParityTest {
 
     /** Runs each {@link CommandScenario} under both tools. {@code -Dparity.scenarios=restart,streams} selects some. */
     @Test
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void everydayCommandsBehaveAsUnderCompose() throws IOException {
         var scenarios = CommandScenario.all().stream()
                 .filter(scenario -> selected("parity.scenarios", scenario.name()))

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that every command of the deploy role passes through the spec policy. */
+@Tag("slow")
 class DeployRoleTest {
     private static final String PLAIN = """
             services:

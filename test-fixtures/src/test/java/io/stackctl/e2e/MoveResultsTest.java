@@ -9,10 +9,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The results of commands that move tasks to the node named {@code 2}, where a fragile service crashes. */
+@Tag("slow")
 class MoveResultsTest {
     private static final String DRAIN = "node update --availability drain --wait --timeout 20s first";
     private static final String FRAGILE = "<<: *app, environment: {CRASH_IF_2: '{{.Node.Hostname}}'}";

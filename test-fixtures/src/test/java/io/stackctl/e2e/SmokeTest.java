@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.TestImages;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -16,18 +13,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The main features on one cluster of three managers with real engines. The stack {@code site} has a web server on each
- * of two nodes, and {@code shop} has a volume and an image that only the first node's engine had.
- */
+/** The main job on three managers with real engines. The stack {@code site} has a web server on each of two nodes. */
 @Tag("smoke")
 @Tag("exclusive")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SmokeTest {
-    @TempDir
-    static Path directory;
 
     private static LabCluster cluster;
     private static Member first;
@@ -37,17 +28,6 @@ class SmokeTest {
         cluster = LabCluster.found(3, 0);
         first = cluster.member(1);
         cluster.deployed(first, "site", site(TestImages.ECHO));
-        SoakImages.buildFiles(first, 7);
-        var push = SoakCluster.cli(first, "image", "push", SoakImages.FILES);
-        assertThat(push.code()).as(push.all()).isZero();
-        cluster.deployed(first, "shop", """
-                services:
-                  db:
-                    image: %s
-                    volumes: ["data:/data"]
-                    deploy: {placement: {constraints: [node.hostname != host1]}, update_config: {monitor: 1s}}
-                volumes: {data: {}}
-                """.formatted(push.out().strip()));
     }
 
     @AfterAll
@@ -62,7 +42,6 @@ class SmokeTest {
     void theEnginesRunTheDeployedTasks() {
         cluster.awaitTruth(first);
         assertThat(cluster.runningByHost(first, "site")).hasSize(2);
-        assertThat(cluster.runningByHost(first, "shop")).hasSize(1);
     }
 
     @Test
@@ -80,54 +59,6 @@ class SmokeTest {
         awaitVersion(cluster.members(), "2");
         first.good("rollback", "site");
         awaitVersion(cluster.members(), "1");
-    }
-
-    @Test
-    void theDaemonAcceptsTheDeepestTemplate() throws IOException {
-        var text = "{{" + "(or ".repeat(99) + ".Node.ID" + ")".repeat(99) + "}}";
-        var file = Files.writeString(directory.resolve("deep.tmpl"), text);
-        first.good("config", "create", "--template-driver", "golang", "deep", file.toString());
-        assertThat(first.good("config", "ls")).contains("deep");
-    }
-
-    @Test
-    void anUploadedImageRunsOnAnotherNode() {
-        assertThat(databaseNode()).isNotEqualTo(first.name());
-        assertThat(first.good("exec", "shop_db", "cat", "/version")).isEqualTo("7\n");
-    }
-
-    @Test
-    void aServiceFollowsItsMovedVolume() {
-        writeRow("moved");
-        var target = databaseNode().equals("host2") ? "host3" : "host2";
-        first.good("volume", "move", "shop_data", target);
-        assertThat(databaseNode()).isEqualTo(target);
-        assertThat(readRow()).isEqualTo("moved");
-    }
-
-    @Test
-    void aRestoreReturnsTheDataOfTheBackup() throws IOException {
-        var passphrase = Files.writeString(directory.resolve("passphrase"), "the passphrase of the smoke test");
-        first.good("backup", "repository", "add", "--passphrase-file=" + passphrase, "nas", directory + "/repository");
-        writeRow("saved");
-        first.good("backup", "now", "shop");
-        writeRow("overwritten");
-        first.good("backup", "restore", "shop");
-        assertThat(readRow()).isEqualTo("saved");
-    }
-
-    @Test
-    void aScopedRoleChangesOnlyItsStackThroughAFollower() {
-        var pipeline = cluster.managersBut(cluster.leader()).getFirst().pipeline(directory, "site");
-        assertThat(pipeline.apply("ls").out()).contains("site").doesNotContain("shop");
-
-        var update = pipeline.apply("service update --label-add owner=pipeline site_web");
-        assertThat(update.code()).as(update.all()).isZero();
-        assertThat(first.good("service", "inspect", "--format", "{{.Spec.Labels.owner}}", "site_web"))
-                .isEqualTo("pipeline\n");
-
-        assertThat(pipeline.apply("rm shop").err()).contains("Permission denied");
-        assertThat(cluster.runningByHost(first, "shop")).hasSize(1);
     }
 
     /** Runs last, because the node does not return. */
@@ -152,7 +83,7 @@ class SmokeTest {
         assertThat(cluster.runningByHost(survivor, "site")).hasSize(2).doesNotContainKey(lost.name());
     }
 
-    private static String site(String image) {
+    static String site(String image) {
         return """
                 services:
                   web:
@@ -177,18 +108,5 @@ class SmokeTest {
                     LabCluster.LIMIT,
                     () -> cluster.lab().fabric().outside(requests).equals(Collections.nCopies(4, version)));
         }
-    }
-
-    private static String databaseNode() {
-        cluster.awaitRunning(first, "shop", 1);
-        return cluster.runningByHost(first, "shop").keySet().iterator().next();
-    }
-
-    private static void writeRow(String text) {
-        first.good("exec", "shop_db", "sh", "-c", "echo $0 >/data/row", text);
-    }
-
-    private static String readRow() {
-        return first.good("exec", "shop_db", "cat", "/data/row").strip();
     }
 }

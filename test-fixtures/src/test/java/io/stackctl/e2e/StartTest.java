@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Frequently used commands must start quickly, which depends on how many classes the JVM loads. */
+@Tag("slow")
 class StartTest {
     /** Before you raise this limit, check which classes were added. */
     private static final int CLASSES_OF_PS = 2500;

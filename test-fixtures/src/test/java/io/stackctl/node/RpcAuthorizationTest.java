@@ -80,6 +80,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +91,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tries every RPC on a manager's port with every identity. The test fails until a new RPC is added to the table below.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class RpcAuthorizationTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -9,11 +9,13 @@ import io.stackctl.fixtures.Commands;
 import io.stackctl.node.store.transport.PeerChannels;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Opens the Raft directory and the backup that each release wrote for the same cluster. */
+@Tag("slow")
 class ReleasedDataTest {
     private static final Path RELEASED = Path.of("src", "test", "resources", "released");
 

@@ -1,15 +1,16 @@
 package io.stackctl.wire;
 
+import io.stackctl.fixtures.HangLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replays the fuzzer's seeds and findings. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ExtendWith(HangLimits.class)
 class ProjectArchiveFuzzTest {
     @ParameterizedTest
     @MethodSource("inputs")

@@ -2,6 +2,7 @@ package io.stackctl.cli.binds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.fixtures.HangLimits;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -11,13 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replays the fuzzer's seeds and findings, and inputs that are too large for it to find. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ExtendWith(HangLimits.class)
 class GitIndexFuzzTest {
     @ParameterizedTest
     @MethodSource("inputs")

@@ -2,6 +2,7 @@ package io.stackctl.cli.image;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.fixtures.HangLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,12 +11,12 @@ import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replays the fuzzer's seeds and findings, and inputs that are too large for it to find. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ExtendWith(HangLimits.class)
 class ImageArchiveFuzzTest {
     @ParameterizedTest
     @MethodSource("inputs")

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -38,6 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>A round has one seed for each setting. With {@code -Dsettings.rounds=4}, each setting gets every kind of deploy.
  * {@code -Dsettings.seed=N} replays one seed.
  */
+@Tag("slow")
 class SettingLawsTest {
     private static final String STACK = "demo";
     private static final int OTHER_SETTINGS = 3;

@@ -44,11 +44,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Standbys on three nodes, in simulated time. {@link StandbyCopies} and {@code DataStays} check every step as well. */
+@Tag("slow")
 class StandbyFailoverTest {
     private static final String DATA = "a_data";
     private static final String PLAIN = "db good:1 replicas=1 volume=data";

@@ -3,6 +3,7 @@ package io.stackctl.wire.engine;
 import static io.stackctl.wire.engine.Submission.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.fixtures.HangLimits;
 import io.stackctl.inspect.DefaultValues;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ServiceSpec;
@@ -10,7 +11,7 @@ import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.SpecCodec;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -105,7 +106,7 @@ class SubmittedJsonTest {
     }
 
     @Test
-    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @ExtendWith(HangLimits.class)
     void itemsWithCollidingHashesAreMatchedQuickly() throws SpecException {
         var variables = new StringJoiner("=1','", "['", "=1']");
         for (int i = 1 << 16; i < 1 << 17; i++) {

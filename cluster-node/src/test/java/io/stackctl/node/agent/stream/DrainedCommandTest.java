@@ -12,12 +12,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client stalls, and the process writes until the test ends its output. */
+@Tag("slow")
 class DrainedCommandTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final long SECOND = Duration.ofSeconds(1).toNanos();

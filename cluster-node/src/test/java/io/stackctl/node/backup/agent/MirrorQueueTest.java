@@ -2,13 +2,14 @@ package io.stackctl.node.backup.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.fixtures.HangLimits;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 class MirrorQueueTest {
     @Test
-    @Timeout(30)
+    @ExtendWith(HangLimits.class)
     void aBackupWaitsOnlyForEarlierOnesAndNotForever() throws Exception {
         var queue = new MirrorQueue();
         var first = queue.enter();

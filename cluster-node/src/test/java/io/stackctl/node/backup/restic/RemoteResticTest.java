@@ -22,11 +22,13 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Restic against storage on a local HTTP server. */
+@Tag("slow")
 class RemoteResticTest {
     private static final String PASSPHRASE = "a passphrase";
     private static final int DIRECTORIES = 50;

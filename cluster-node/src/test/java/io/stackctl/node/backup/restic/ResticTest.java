@@ -21,9 +21,11 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ResticTest {
     private static final ResticLimits SHORT =
             new ResticLimits(Duration.ofMillis(500), Duration.ofMinutes(1), Duration.ZERO);

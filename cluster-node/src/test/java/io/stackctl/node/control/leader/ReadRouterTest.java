@@ -19,9 +19,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks which manager serves a call, and how stale the response may be. */
+@Tag("slow")
 class ReadRouterTest {
     private static final String READ = ControlGrpc.getListStacksMethod().getFullMethodName();
     private static final String WRITE = ControlGrpc.getDeployMethod().getFullMethodName();

@@ -30,9 +30,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks what a manager sends to a node. */
+@Tag("slow")
 final class AgentSessionTest {
     private ControlPlaneFixture world;
 

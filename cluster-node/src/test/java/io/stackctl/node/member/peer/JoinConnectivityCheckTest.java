@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks what {@code swarm join} reports about the network paths that a manager tested for it. */
+@Tag("slow")
 class JoinConnectivityCheckTest {
     private static final String SELF = "new";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.HangLimits;
 import io.stackctl.fixtures.node.RandomFiles;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.io.ChildProcess;
@@ -22,12 +23,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class StagedCopyTest {
     @TempDir
     private Path root;
@@ -181,7 +184,7 @@ class StagedCopyTest {
                 "gnu --no-recursion 0* link link/0*",
                 "gnu a h; echo newer > a; tar -rf ../test.tar a"
             })
-    @Timeout(60) // Reading the hole would take longer.
+    @ExtendWith(HangLimits.class) // Reading the hole would take longer.
     void everyFormatOfArchiveIsVerified(String arguments) throws Exception {
         shell("""
     cd source; echo a > a; ln a h; long=$(printf %080d 0); mkdir $long; ln -s $long link; echo b > $long/$long

@@ -47,6 +47,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both ends of a sync, and the installation of its copy, with real rsync. */
+@Tag("slow")
 class SyncTest {
     private static final Owner OWNER = new Owner(new ClusterId("cluster"), new NodeId("source"));
     private static final List<String> GROUP = List.of("data", "logs");
