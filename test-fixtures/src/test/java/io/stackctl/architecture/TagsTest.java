@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** A step of {@code ./verify} looks for its tag in certain modules only, so a tagged test elsewhere would never run. */
 class TagsTest {
+    private static final String RUNS_IN_EVERY_MODULE = "slow";
     private static final Pattern TAG = Pattern.compile("@Tag\\(\"(\\w+)\"\\)");
 
     @Test
@@ -21,6 +22,7 @@ class TagsTest {
             TAG.matcher(Files.readString(file))
                     .results()
                     .map(tag -> tag.group(1))
+                    .filter(tag -> !tag.equals(RUNS_IN_EVERY_MODULE))
                     .filter(tag -> modules(tag).stream().noneMatch(module -> path.startsWith(module + "/src/test")))
                     .forEach(tag -> misplaced.add(path + ": " + tag));
         }
