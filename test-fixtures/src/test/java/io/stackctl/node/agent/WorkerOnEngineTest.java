@@ -272,7 +272,7 @@ class WorkerOnEngineTest {
         startWorker();
         worker.resume(nodeState.build(), recorded);
 
-        assertThat(await("t1", Phase.FAILED).error().orElseThrow()).startsWith("task: non-zero exit");
+        assertThat(await("t1", Phase.ORPHANED).error()).contains("its host or Docker Engine was restarted");
         follow(nodeState(2).network("front", "10.117.1.0/24").with(withSecret("t2", "10.117.1.11")), SECRET);
         assertThat(run(await("t2", Phase.RUNNING), "cat /run/secrets/password")).contains("hunter2");
     }
