@@ -5,6 +5,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.release.Release;
@@ -36,9 +37,12 @@ final class NamespaceJoins implements Stage {
                 // Examine the service in every tick, because its placement depends on the tasks of other services.
                 draft.keepAwake(service);
             }
-            // Do not replace a job's tasks, because a job must not run twice.
-            if (!draft.spec(service).mode().job()) {
-                for (Place place : draft.slotIndex(service).places()) {
+            // A job must not run twice, so its tasks are only replaced before they start.
+            boolean job = draft.spec(service).mode().job();
+            for (Place place : draft.slotIndex(service).places()) {
+                if (job) {
+                    Replacement.suspend(draft, service, place, task -> isStranded(draft, task));
+                } else {
                     replaceTasksWithoutOwner(draft, service, place);
                 }
             }
@@ -53,6 +57,25 @@ final class NamespaceJoins implements Stage {
             draft.keepAwake(service); // A change to the owner's tasks does not trigger an examination.
             return hasLostOwner(draft, task);
         });
+    }
+
+    /** Whether the task was placed before its owner had a task, and the owner then started on other nodes. */
+    private static boolean isStranded(TickDraft draft, Task task) {
+        if (task.desired() != Desired.READY
+                || !(task.slot() instanceof Slot.Replica)
+                || !task.waitsFor(WaitReason.NamespaceOwner.class)) {
+            return false;
+        }
+        List<Task> ownerTasks = awaitedOwner(draft, task).flatMap(name -> findOwner(draft, task, name)).stream()
+                .flatMap(owner -> draft.state().tasks().of(owner.id()).values())
+                .filter(Task::alive)
+                .toList();
+        return task.node().isPresent()
+                && !ownerTasks.isEmpty()
+                && ownerTasks.stream()
+                        .allMatch(other -> other.phase() == Phase.RUNNING
+                                && !other.node().equals(task.node())
+                                && other.creationOrder().compareTo(task.creationOrder()) > 0);
     }
 
     private static boolean hasJoined(TickDraft draft, Task task) {
