@@ -1,5 +1,7 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
@@ -7,6 +9,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.rollback.Rollbacks;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,12 +28,13 @@ final class RollbackCompletion {
     }
 
     static Planned plan(RevisionPlanner planner, Release release, long target) {
-        if (release.services().noneMatch(service -> needsRollout(release, service))) {
+        Instant now = planner.draft.context().now();
+        if (release.services().noneMatch(service -> needsRollout(release, service, now))) {
             return withoutRevision(planner, release.stack(), target);
         }
         var cause = new RolloutCause.RollbackRequested(Optional.of(target));
         for (Service live : release.services().toList()) {
-            if (needsRollout(release, live)) {
+            if (needsRollout(release, live, now)) {
                 SpecKey key = Rollbacks.beforeUnfinishedUpdate(release, live).orElse(live.spec());
                 planner.rollBack(live, key, release.cluster().spec(key), cause, /* start= */ true);
             } else {
@@ -50,10 +54,30 @@ final class RollbackCompletion {
                 : new Planned.Refused(refusals);
     }
 
-    private static boolean needsRollout(Release release, Service service) {
+    private static boolean needsRollout(Release release, Service service, Instant now) {
         boolean held = ReleaseUndo.isPausedOrInCanary(service)
                 && !release.revision().origin().skips(service.name());
-        return held || Rollbacks.beforeUnfinishedUpdate(release, service).isPresent();
+        return held
+                || isNearDeadline(release, service, now)
+                || Rollbacks.beforeUnfinishedUpdate(release, service).isPresent();
+    }
+
+    /** The operator may just have removed the obstacle, so a task that has used half of its progress deadline gets a new one. */
+    private static boolean isNearDeadline(Release release, Service service, Instant now) {
+        if (!(service.progress() instanceof Progress.Rolling rolling)
+                || rolling.direction() != Progress.Direction.BACK) {
+            return false;
+        }
+        Instant halfway = now.minus(
+                release.cluster().spec(service).pace().progressDeadline().dividedBy(2));
+        return rolling.startedAt().isBefore(halfway)
+                && release.cluster()
+                        .tasks()
+                        .of(service.id())
+                        .values()
+                        .anyMatch(task -> task.occupiesSlot()
+                                && task.phase().compareTo(Phase.RUNNING) < 0
+                                && task.createdAt().isBefore(halfway));
     }
 
     /** Nothing has to change, so the client only waits, beside any that is already waiting. */

@@ -55,6 +55,15 @@ record WayOut(World world, Operator operator, SplittableRandom random) {
     }
 
     private void endFaults() {
+        Instant expiry = world.now.plus(Duration.ofMinutes(1));
+        // An interrupted move blocks its volume until it expires.
+        while (world.state
+                        .volumes()
+                        .values()
+                        .anyMatch(volume -> volume.transfer().isPresent())
+                && world.now.isBefore(expiry)) {
+            world.settle(Duration.ofSeconds(1));
+        }
         while (!world.weather.equals(FaultRates.FINE)
                 || world.agents.values().stream().anyMatch(agent -> !agent.up())) {
             world.settle(Duration.ofSeconds(1));
@@ -126,10 +135,20 @@ record WayOut(World world, Operator operator, SplittableRandom random) {
                 isConverged() || hasOtherObstacle(),
                 "the %s did not reach the good version in time: %s",
                 command,
-                services()
-                        .map(service -> service.name() + " " + service.progress())
-                        .toList());
+                services().map(this::describe).toList());
         world.coverage.count("way out: " + command + (isConverged() ? "" : " obstructed"));
+    }
+
+    private String describe(Service service) {
+        return service.name() + " " + service.progress() + " "
+                + world.state
+                        .tasks()
+                        .of(service.id())
+                        .values()
+                        .map(task -> task.id() + " " + task.phase() + " "
+                                + task.status().message() + " "
+                                + task.status().error().orElse("") + " " + task.waitReason())
+                        .toList();
     }
 
     private boolean isConverged() {
