@@ -51,7 +51,9 @@ final class RolloutStep {
     private void advance() {
         if (slots.failedCount() + slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD) > 0
                 && RolloutMonitor.onlyRetries(draft, service, rolling)) {
-            finish(Progress.SETTLED);
+            if (slots.all().stream().noneMatch(this::isInMonitorPeriod)) {
+                finish(Progress.SETTLED);
+            }
             return;
         }
         if (slots.failedCount() > maxFailures() && !toleratesFailures()) {
@@ -117,6 +119,17 @@ final class RolloutStep {
         }
         int limit = new ReplacementGate(draft, service, slots, budget).updatable(toUpdate);
         replaceBrokenFirst(draft, service, policy, toUpdate, Math.min(limit, canaryLimit));
+    }
+
+    private boolean isInMonitorPeriod(SlotRolloutState slot) {
+        Task task = slot.place().newest();
+        return task.alive()
+                && task.attempts().early() == 0
+                && RolloutMonitor.createdByRollout(draft, service, rolling, task)
+                && task.status()
+                        .runningSince()
+                        .filter(since -> !SlotRolloutStates.hasPassed(draft, service, since.plus(policy.monitor())))
+                        .isPresent();
     }
 
     private void fail(Task failed) {

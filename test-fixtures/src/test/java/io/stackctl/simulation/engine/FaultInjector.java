@@ -136,7 +136,7 @@ public final class FaultInjector {
     private void powerOffWhenAllowed(Agent agent, Instant deadline, Duration off) {
         world.after(Duration.ofMillis(500), () -> {
             Optional<Node> node = world.state.nodes().get(agent.node());
-            if (node.isEmpty() || !agent.shuttingDown) {
+            if (node.isEmpty() || !agent.shuttingDown || !world.agents.containsKey(agent.node())) {
                 return;
             }
             if (agent.up()

@@ -2,6 +2,7 @@ package io.stackctl.simulation.invariant;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
@@ -31,12 +32,28 @@ final class RestartsBounded implements Invariant {
             case "Restarter" -> {
                 var ended = lastEnded(state, is).orElseThrow();
                 var row = rows.getOrDefault(ended.id(), NONE);
-                rows.put(is.id(), ended.phase() == Phase.ORPHANED ? row : restarted(state, row, ended, is));
+                rows.put(
+                        is.id(),
+                        ended.phase() == Phase.ORPHANED
+                                ? carriedOver(state, row, ended, is)
+                                : restarted(state, row, ended, is));
             }
-            case "Evacuator" ->
-                rows.put(is.id(), rows.getOrDefault(moved(state, is).id(), NONE));
+            case "Evacuator" -> {
+                Task old = moved(state, is);
+                rows.put(is.id(), carriedOver(state, rows.getOrDefault(old.id(), NONE), old, is));
+            }
             default -> rows.put(is.id(), NONE);
         }
+    }
+
+    /** A reboot causes no backoff, so a run of failures may end with a task that came up and was then interrupted by its host. */
+    private static Row carriedOver(ClusterState state, Row row, Task old, Task next) {
+        boolean hostStays = old.node()
+                .flatMap(state.nodes()::get)
+                .filter(node -> node.status().state() == Node.State.READY && !node.hasAnnouncedShutdown())
+                .isPresent();
+        boolean interrupted = old.status().runningSince().isPresent() && (old.phase() == Phase.ORPHANED || !hostStays);
+        return interrupted && next.attempts().consecutive() == 0 ? new Row(row.total(), 0) : row;
     }
 
     private static Row restarted(ClusterState state, Row before, Task ended, Task next) {
