@@ -45,7 +45,7 @@ class IncidentCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"abort", "rollback", "rollback --to 1"})
-    void theWayOutTakesOverFromAWaitingDeploy(String command) throws Exception {
+    void abortAndRollbackTakeOverFromAWaitingDeploy(String command) throws Exception {
         var pipeline = inBackground(deploy("app:2", HANGS));
         awaitStatus("has not passed its health check yet; it fails in");
         var queued = inBackground(deploy("app:1", ""));

@@ -40,7 +40,7 @@ public sealed interface Awaited permits AwaitedStack, AwaitedService {
     Optional<Stack> history(ClusterClient client) throws InterruptedException;
 
     /** The sentences that say how to undo the unfinished change. */
-    List<String> waysOut(Optional<Stack> history, StackStatus status);
+    List<String> recoveryHints(Optional<Stack> history, StackStatus status);
 
     /** The command that follows a rollout after the wait has ended. */
     String followCommand();

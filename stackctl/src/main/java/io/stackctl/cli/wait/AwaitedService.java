@@ -66,7 +66,7 @@ public record AwaitedService(String id, String name, String verb) implements Awa
      * return to.
      */
     @Override
-    public List<String> waysOut(Optional<Stack> history, StackStatus status) {
+    public List<String> recoveryHints(Optional<Stack> history, StackStatus status) {
         return UPDATE.equals(verb) || SCALING.equals(verb)
                 ? List.of("Roll back with: stackctl service rollback " + name)
                 : List.of();

@@ -8,8 +8,8 @@ import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressEvents;
+import io.stackctl.cli.progress.RecoveryHints;
 import io.stackctl.cli.progress.StackView;
-import io.stackctl.cli.progress.WaysOut;
 import io.stackctl.cluster.Stack;
 import java.time.Duration;
 import java.util.List;
@@ -78,8 +78,8 @@ public record AwaitedStack(String name, String verb) implements Awaited {
     }
 
     @Override
-    public List<String> waysOut(Optional<Stack> history, StackStatus status) {
-        return history.map(stack -> WaysOut.ofRollouts(stack, status.services()))
+    public List<String> recoveryHints(Optional<Stack> history, StackStatus status) {
+        return history.map(stack -> RecoveryHints.ofRollouts(stack, status.services()))
                 .orElse(List.of());
     }
 

@@ -18,9 +18,9 @@ import io.stackctl.cli.progress.Limits;
 import io.stackctl.cli.progress.PartialStatus;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressPrinter;
+import io.stackctl.cli.progress.RecoveryHints;
 import io.stackctl.cli.progress.RolloutWaits;
 import io.stackctl.cli.progress.Verdict;
-import io.stackctl.cli.progress.WaysOut;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
@@ -207,7 +207,7 @@ public final class DeployWait {
         Optional<Stack> history = awaited.history(client);
         var lines = new ArrayList<>(new RolloutWaits(status, history.flatMap(Stack::current)).lines());
         lines.addAll(HeldUpdates.notes(status.services()));
-        lines.addAll(awaited.waysOut(history, status));
+        lines.addAll(awaited.recoveryHints(history, status));
         return lines;
     }
 
@@ -229,8 +229,8 @@ public final class DeployWait {
                 .findFirst()
                 .orElse("Show the tasks with: " + awaited.progressCommand()));
         if (code == ExitCode.FAILED) {
-            hints.addAll(awaited.waysOut(awaited.history(client), status));
-            hints.addAll(WaysOut.ofEndedTasks(status));
+            hints.addAll(awaited.recoveryHints(awaited.history(client), status));
+            hints.addAll(RecoveryHints.ofEndedTasks(status));
         }
         List<Task> alreadyBroken = failures.inBrokenSlots(failedTasks);
         for (ServiceState service : status.services()) {

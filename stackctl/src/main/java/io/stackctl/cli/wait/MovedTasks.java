@@ -4,7 +4,7 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.progress.WaysOut;
+import io.stackctl.cli.progress.RecoveryHints;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ServiceId;
@@ -105,7 +105,7 @@ public final class MovedTasks {
     }
 
     private static String rollbackHint(ServiceState service) {
-        if (!WaysOut.isUpdating(service.service())) {
+        if (!RecoveryHints.isUpdating(service.service())) {
             return "";
         }
         String command = service.stackName()

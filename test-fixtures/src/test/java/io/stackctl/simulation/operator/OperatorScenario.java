@@ -102,11 +102,11 @@ public final class OperatorScenario {
         return scenario.world;
     }
 
-    /** Runs the script, and checks that the operator has a {@link WayOut} from there. */
+    /** Runs the script, and checks that the operator can recover from there. */
     public static void runAndEscape(long seed, List<OperatorCommand> script, Coverage coverage) {
         var scenario = new OperatorScenario(seed, coverage);
         scenario.begin(StandbyScript.appliesTo(seed) ? 3 : 1 + scenario.world.random.nextInt(3));
-        new WayOut(scenario.world, scenario.operator, new SplittableRandom(seed)).checkAfter(script);
+        new RecoveryCheck(scenario.world, scenario.operator, new SplittableRandom(seed)).checkAfter(script);
     }
 
     /** A cluster for a test that issues the commands itself, with all invariants. */

@@ -53,13 +53,13 @@ class OperatorTest {
 
     @Test
     @Timeout(value = 4, unit = TimeUnit.HOURS)
-    void thereIsAWayOutOfEveryState() {
+    void theOperatorCanRecoverFromEveryState() {
         long seeds = Math.ceilDiv(SimulationTest.seeds(SEEDS).count(), 5);
         Coverage coverage = new ScriptRunner<OperatorCommand>(
                         OperatorTest::interruptedScript, OperatorScenario::runAndEscape)
                 .assertAllPass(SimulationTest.seeds(SEEDS).limit(seeds));
         if (seeds >= 100) {
-            assertThat(coverage.counted()).containsKeys("way out: rollback", "way out: deploy");
+            assertThat(coverage.counted()).containsKeys("recovery: rollback", "recovery: deploy");
         }
     }
 

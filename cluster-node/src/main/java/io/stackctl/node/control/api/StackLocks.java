@@ -59,7 +59,7 @@ public final class StackLocks {
             stacks = Collections.unmodifiableSortedSet(new TreeSet<>(stacks));
         }
 
-        boolean isWayOut() {
+        boolean isAbortOrRollback() {
             return stacks.size() == 1 && (purpose.equals(LockHolder.ABORT) || purpose.equals(LockHolder.ROLLBACK));
         }
     }
@@ -276,7 +276,7 @@ public final class StackLocks {
 
     private void grantNext() {
         for (Claim claim : List.copyOf(claims.values())) {
-            if (claim.isWayOut()
+            if (claim.isAbortOrRollback()
                     && !grantedAt.containsKey(claim.token())
                     && !isAnyWriting(claim.stacks().first())) {
                 claims.putFirst(claim.token(), claim);

@@ -9,9 +9,9 @@ import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.Output;
 import io.stackctl.cli.output.WordWrap;
 import io.stackctl.cli.progress.HeldUpdates;
+import io.stackctl.cli.progress.RecoveryHints;
 import io.stackctl.cli.progress.RolloutWaits;
 import io.stackctl.cli.progress.ServiceHealth;
-import io.stackctl.cli.progress.WaysOut;
 import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -145,8 +145,8 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
             case FAILED, DEGRADED -> steps.add("Show the tasks with: stackctl ps --no-trunc " + stack.name());
             case CANARY, PAUSED, ROLLED_BACK, QUARANTINED, CONVERGED -> {}
         }
-        steps.addAll(WaysOut.ofRollouts(stack, report.services()));
-        steps.addAll(WaysOut.ofEndedTasks(report.status()));
+        steps.addAll(RecoveryHints.ofRollouts(stack, report.services()));
+        steps.addAll(RecoveryHints.ofEndedTasks(report.status()));
         if (report.status().phase() == StackPhase.SETTLED
                 && stack.settledBefore().isPresent()
                 && stack.revisions().getLast().restores().isEmpty()) {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** The commands that get a stack out of trouble, the safest first. */
-public final class WaysOut {
-    private WaysOut() {}
+public final class RecoveryHints {
+    private RecoveryHints() {}
 
     /** For an unfinished release or manual update. */
     public static List<String> ofRollouts(Stack stack, List<ServiceState> services) {

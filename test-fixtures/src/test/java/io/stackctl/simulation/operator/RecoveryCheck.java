@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Once the faults have ended, a rollback or the deploy of a good file reaches the good version in the time of an ordinary
  * rollout, even if the request is repeated.
  */
-record WayOut(World world, Operator operator, SplittableRandom random) {
+record RecoveryCheck(World world, Operator operator, SplittableRandom random) {
     private static final String STACK = "a";
 
     /** The slowest simulated replacement: preparing, draining, stopping, starting and the monitor period. */
@@ -74,7 +74,7 @@ record WayOut(World world, Operator operator, SplittableRandom random) {
     private void rollBack() {
         var rollback = new OperatorCommand.Rollback(STACK, 0);
         if (!operator.run(rollback) || (!restoresConvergedRevision() && !operator.run(rollback))) {
-            world.coverage.count("way out: rollback refused");
+            world.coverage.count("recovery: rollback refused");
             return;
         }
         Map<String, String> restored = images();
@@ -103,7 +103,7 @@ record WayOut(World world, Operator operator, SplittableRandom random) {
         if (operator.run(deploy)) {
             awaitGoodVersion("deploy", () -> operator.run(deploy));
         } else {
-            world.coverage.count("way out: deploy refused");
+            world.coverage.count("recovery: deploy refused");
         }
     }
 
@@ -136,7 +136,7 @@ record WayOut(World world, Operator operator, SplittableRandom random) {
                 "the %s did not reach the good version in time: %s",
                 command,
                 services().map(this::describe).toList());
-        world.coverage.count("way out: " + command + (isConverged() ? "" : " obstructed"));
+        world.coverage.count("recovery: " + command + (isConverged() ? "" : " obstructed"));
     }
 
     private String describe(Service service) {
@@ -174,7 +174,7 @@ record WayOut(World world, Operator operator, SplittableRandom random) {
     }
 
     private Map<String, String> images() {
-        return specs().collect(Collectors.toMap(ServiceSpec::name, WayOut::image));
+        return specs().collect(Collectors.toMap(ServiceSpec::name, RecoveryCheck::image));
     }
 
     private static String image(ServiceSpec spec) {
