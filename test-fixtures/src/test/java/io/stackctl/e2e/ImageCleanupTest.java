@@ -20,11 +20,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which images a node that is low on disk space removes from a real engine. */
 @Tag("e2e")
+@Timeout(600)
 class ImageCleanupTest {
     @RegisterExtension
     static final SharedNode SHARED = new SharedNode();

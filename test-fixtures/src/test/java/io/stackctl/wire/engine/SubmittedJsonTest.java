@@ -3,7 +3,6 @@ package io.stackctl.wire.engine;
 import static io.stackctl.wire.engine.Submission.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.fixtures.HangLimits;
 import io.stackctl.inspect.DefaultValues;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ServiceSpec;
@@ -11,7 +10,7 @@ import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.SpecCodec;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -106,7 +105,7 @@ class SubmittedJsonTest {
     }
 
     @Test
-    @ExtendWith(HangLimits.class)
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void itemsWithCollidingHashesAreMatchedQuickly() throws SpecException {
         var variables = new StringJoiner("=1','", "['", "=1']");
         for (int i = 1 << 16; i < 1 << 17; i++) {

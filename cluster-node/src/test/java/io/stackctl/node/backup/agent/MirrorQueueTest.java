@@ -2,14 +2,13 @@ package io.stackctl.node.backup.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.fixtures.HangLimits;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.Timeout;
 
 class MirrorQueueTest {
     @Test
-    @ExtendWith(HangLimits.class)
+    @Timeout(30)
     void aBackupWaitsOnlyForEarlierOnesAndNotForever() throws Exception {
         var queue = new MirrorQueue();
         var first = queue.enter();

@@ -23,8 +23,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Timeout(300)
 final class UpstreamTest {
     private static final InetAddress GATEWAY = InetAddress.ofLiteral("127.0.0.1");
     private static final InetAddress OF_HOST = InetAddress.ofLiteral("127.0.0.11");

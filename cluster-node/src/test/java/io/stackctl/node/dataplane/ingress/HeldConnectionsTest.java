@@ -25,8 +25,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Connections to a port that has no backend yet. */
+@Timeout(300)
 final class HeldConnectionsTest {
     private static final EventLoops LOOPS = EventLoops.start(2);
 

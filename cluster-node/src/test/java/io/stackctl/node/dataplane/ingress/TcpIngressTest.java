@@ -23,7 +23,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+@Timeout(300)
 final class TcpIngressTest {
     static final IngressSettings SETTINGS = new IngressSettings(
             Duration.ofSeconds(30), Duration.ofSeconds(30), 10, 15, 100, 50, 256 * 1024, Duration.ofSeconds(30), 10);

@@ -19,9 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks what the socket relays between a client and the engine, and what the daemon serves without the engine. */
+@Timeout(300)
 final class ApiServerTest {
     private static final EventLoops LOOPS = EventLoops.start(2);
     private static final Endpoints NONE = (_, _) -> Optional.empty();

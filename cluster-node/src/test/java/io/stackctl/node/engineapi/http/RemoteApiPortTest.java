@@ -48,9 +48,11 @@ import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Remote clients present a certificate, and are authorized again on each request. */
+@Timeout(300)
 final class RemoteApiPortTest {
     private static final ClusterId CLUSTER = new ClusterId("c1");
     private static final NodeId MANAGER = new NodeId("manager1");
