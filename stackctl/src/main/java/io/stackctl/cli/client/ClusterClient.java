@@ -193,7 +193,7 @@ public final class ClusterClient implements AutoCloseable {
     public Optional<Stack> stack(String name) throws ClusterException, InterruptedException {
         return stacks().stream()
                 .map(Responses.StackSummary::stack)
-                .filter(stack -> stack.name().equals(name))
+                .filter(stack -> stack.name().equals(name) && !stack.removing())
                 .findFirst();
     }
 
