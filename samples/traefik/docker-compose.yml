@@ -17,6 +17,7 @@ services:
       - --providers.swarm.endpoint=unix:///var/run/docker.sock
       - --providers.swarm.exposedByDefault=false
       - --providers.swarm.network=traefik-public
+      - --providers.swarm.refreshSeconds=3
       - --entryPoints.web.address=:80
     volumes:
       - /var/run/docker.sock:/var/run/docker.sock:ro

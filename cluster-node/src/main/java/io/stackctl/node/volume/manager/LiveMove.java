@@ -113,9 +113,9 @@ record LiveMove(
     /**
      * Stops the tasks, copies the rest and commits the new location.
      *
-     * @param replace the volumes whose data on the target is deleted; that of the others is kept under a new name
+     * @param install names the volumes whose data on the target is deleted; that of the others is kept under a new name
      */
-    AffectedServices complete(VolumeSync sync, List<String> replace) throws StatusException, InterruptedException {
+    AffectedServices complete(VolumeSync sync, SyncInstall.Builder install) throws StatusException, InterruptedException {
         NodeCopies target = NodeCopies.query(publisher.state(), nodes, to, volumes, false, client);
         try (var lease = new TransferLease(publisher, loop, nodes, client, to, volumes)) {
             lease.begin(Optional.of(from), target.nonEmptyVolumes());
@@ -123,7 +123,7 @@ record LiveMove(
             String copy = newId();
             sync.run(copy, SyncSend.Pass.FINAL, 0, lease);
             lease.renew();
-            var install = SyncInstall.newBuilder().setCopy(copy).addAllReplace(replace);
+            install.setCopy(copy);
             List<String> kept = nodes.run(
                     to, SyncCommand.newBuilder().addAllVolumes(volumes).setInstall(install), lease);
             if (!kept.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.stackctl.node.volume.manager;
 
+import io.stackctl.wire.proto.SyncInstall;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.Change;
@@ -290,7 +291,7 @@ record VolumeTransfer(
                 client.warn("the services are stopped for the whole copy: " + Refusals.reason(impossible));
                 return Optional.empty();
             }
-            return Optional.of(move.complete(sync, replace));
+            return Optional.of(move.complete(sync, SyncInstall.newBuilder().addAllReplace(replace)));
         } finally {
             cleanup.request(move.to());
         }

@@ -100,9 +100,8 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
             return;
         }
         StagedCopy staged = StagedCopy.existing(member.location());
-        boolean replace = command.getReplaceList().contains(member.name())
-                && !member.offer().getAbsent();
-        if (target.isEmpty() || replace) {
+        
+        if (target.isEmpty() || mayDelete(member, target)) {
             staged.activate(target);
             return;
         }
@@ -119,7 +118,12 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
         }
     }
 
-    private static void finishInterrupted(Path location, VolumeDirectory target) throws IOException {
+    private boolean mayDelete(Member member, VolumeDirectory present) {
+if (member.offer().getAbsent()) { return false; }
+return command.getReplaceList().contains(member.name()) || (command.getRedundantList().contains(member.name()) && HandoverMarker.isUnchangedSinceHandover(present.path()));
+}
+
+private static void finishInterrupted(Path location, VolumeDirectory target) throws IOException {
         if (!location.equals(target.path())) {
             FileSystemCalls.exchange(location, target.path());
         }
