@@ -81,10 +81,8 @@ public final class Limits {
 
     public static final Duration RESTART_DELAY_MOST = Duration.ofMinutes(5);
 
-    /**
-     * The number of failures of one slot in one rollout that counts as a crash loop and halves the slot's progress
-     * deadline.
-     */
+    /** @deprecated A rollout uses {@link #RESTARTS_AT_POLICY_DELAY} instead. */
+    @Deprecated
     public static final int CRASH_LOOP = 8;
 
     /** A task that runs this long resets the count of consecutive restarts. */

@@ -216,7 +216,7 @@ public record Status(
         return new Status(
                 report.phase,
                 report.at,
-                report.activity,
+                report.activity.following(activity),
                 report.storedError,
                 report.exitCode.or(() -> exitCode),
                 report.container.or(() -> container),
@@ -246,7 +246,7 @@ public record Status(
         return StatusCopy.of(this)
                 .phase(later)
                 .at(when)
-                .activity(next)
+                .activity(next.following(activity))
                 .processExited(false)
                 .build();
     }

@@ -247,7 +247,9 @@ public record Task(
         if (reason instanceof WaitReason.Restore restore) {
             return Optional.of(restore.explanation());
         }
-        return reason instanceof WaitReason.Volume(var explanation) ? Optional.of(explanation) : Optional.empty();
+        return reason instanceof WaitReason.Volume(var explanation, var _)
+                ? Optional.of(explanation)
+                : Optional.empty();
     }
 
     private boolean isVolumeMissing() {
@@ -299,7 +301,8 @@ public record Task(
         var reported = status.merge(report);
         // An agent repeats its reports with or without types after a restart or an upgrade. That is no change.
         boolean duplicate =
-                reported.untyped().equals(status.withTime(reported.at()).untyped());
+                reported.untyped().equals(status.withTime(reported.at()).untyped())
+                        && reported.activity().ports().equals(status.activity().ports());
         return duplicate ? Optional.empty() : Optional.of(reporting(reported));
     }
 

@@ -4,10 +4,8 @@ import java.time.Duration;
 
 /** The thresholds at which problems are reported and resolved, and the limits of a webhook's stored state. */
 public final class ProblemLimits {
-    /** The number of consecutive restarts that make a crash loop. */
-    static final int CRASH_LOOP_RESTARTS = 3;
 
-    /** How long a task must run after repeated crashes until its service counts as healthy again. */
+    /** How long a task must run until a notified outage is resolved, so that notifications do not flap. */
     public static final Duration RECOVERY_PERIOD = Duration.ofMinutes(1);
 
     /** How long a replica may be unavailable until that is a problem. */

@@ -10,9 +10,9 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
-import io.stackctl.rollout.CrashThresholds;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.rollout.Thresholds;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.RunOnce;
@@ -27,9 +27,6 @@ import java.util.function.Predicate;
 
 /** Finds the crash loop or the failed scheduled run of one service. */
 record TaskProblems(ClusterState state, Instant now, Service service, List<Task> tasks) {
-
-    private static final CrashThresholds THRESHOLDS =
-            new CrashThresholds(ProblemLimits.CRASH_LOOP_RESTARTS, ProblemLimits.RECOVERY_PERIOD);
 
     static void find(ClusterState state, Instant now, Service service, Problems found) {
         if (!isMonitored(state, service)) {
@@ -76,7 +73,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             return;
         }
         Task failed = last.get();
-        boolean failedRepeatedly = SlotHealth.restarts(failed) + 1 >= ProblemLimits.CRASH_LOOP_RESTARTS;
+        boolean failedRepeatedly = SlotHealth.restarts(failed) + 1 >= Thresholds.LASTING_CRASH_LOOP;
         boolean retrying = tasks.stream().anyMatch(task -> task.slot().equals(failed.slot()) && fillsSlot(task));
         if (failedRepeatedly || !retrying) {
             add(
@@ -102,8 +99,9 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
     }
 
     private Optional<String> describeProblem(Place place, Task task) {
-        ServiceVerdict verdict = ServiceVerdict.ofSlot(state.spec(service), place, now, THRESHOLDS);
-        if (verdict instanceof ServiceVerdict.CrashLooping(int restarts, var lastExit)) {
+        ServiceVerdict verdict = ServiceVerdict.ofSlot(state.spec(service), place, now);
+        if (verdict instanceof ServiceVerdict.CrashLooping(int restarts, var lastExit)
+                && restarts >= Thresholds.LASTING_CRASH_LOOP) {
             String cause = lastExit.map(last -> ": " + TaskFailureCause.withoutProbeOutput(last))
                     .orElse("");
             return Optional.of("was restarted " + restarts + " times in a row" + cause);

@@ -39,24 +39,9 @@ final class BrokenSlots {
         this.service = service;
     }
 
-    /** Whether the slot was broken before it got the task's spec, and has not failed in a new way since. */
-    static boolean wasAlreadyBroken(Place place, Task task) {
-        if (!SlotHealth.inheritsFailures(task.attempts())) {
-            return false;
-        }
-        boolean exited = task.phase().failure() || task.phase() == Phase.COMPLETE;
-        if (!exited || task.attempts().total() > 0) {
-            return true;
-        }
-        return SlotHealth.previousExit(place, task)
-                .filter(previous -> previous.phase() == task.phase()
-                        && previous.status().exitCode().equals(task.status().exitCode()))
-                .isPresent();
-    }
-
     /** Corrects the restart history of the ended task's successor, if the slot has now failed in a new way. */
     static Attempts attemptsAfter(Place place, Task ended, Attempts next) {
-        if (!SlotHealth.inheritsFailures(next) || wasAlreadyBroken(place, ended)) {
+        if (!SlotHealth.inheritsFailures(next) || SlotHealth.wasAlreadyBroken(place, ended)) {
             return next;
         }
         return new Attempts(next.total(), next.total(), next.early(), next.recent());
@@ -68,7 +53,7 @@ final class BrokenSlots {
         if (isHealthy(place, old) || !SlotHealth.isLongRunning(draft.spec(service))) {
             return Attempts.NONE;
         }
-        return wasAlreadyBroken(place, old) || failsAlone(place, old) ? ALREADY_FAILING : Attempts.NONE;
+        return SlotHealth.wasAlreadyBroken(place, old) || failsAlone(place, old) ? ALREADY_FAILING : Attempts.NONE;
     }
 
     /** Whether the task does not work although its spec works in another slot. */

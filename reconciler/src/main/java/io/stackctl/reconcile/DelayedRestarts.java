@@ -4,6 +4,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.RestartRules;
+import io.stackctl.rollout.Retry;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.ServiceSpec;

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.AnonymousVolumes;
@@ -103,7 +104,7 @@ final class Evacuator implements Stage {
                         || isStuckOnOutOfSyncNode(draft, service, staying.getFirst()))) {
             var old = staying.getFirst();
             if (old.alive()
-                    && !Retry.canReschedule(draft.spec(service).restart(), old)
+                    && !RestartRules.canReschedule(draft.spec(service).restart(), old)
                     && !mustJoinGroup(draft, service, old)) {
                 stopIfEvicted(draft, service, allowed, old);
             } else if (old.alive()
@@ -118,7 +119,7 @@ final class Evacuator implements Stage {
                         old,
                         predecessor(draft, service, gate, old),
                         notBefore,
-                        Retry.carriedOver(draft, place, old)));
+                        Restarter.carriedOver(draft, place, old)));
             }
         } else if (staying.size() == 2) {
             if (mustCancel(draft, service, allowed, staying) || mustBeRecreated(draft, service, gate, staying)) {
@@ -168,7 +169,7 @@ final class Evacuator implements Stage {
         var next = staying.getLast();
         if (next.alive()
                 && (draft.isLost(next.node()) || isStuckOnOutOfSyncNode(draft, service, next))
-                && Retry.canReschedule(draft.spec(service).restart(), next)) {
+                && RestartRules.canReschedule(draft.spec(service).restart(), next)) {
             return true;
         }
         boolean stays = old.alive() && old.node().isPresent() && !mustMove(draft, service, allowed, old);
@@ -239,7 +240,7 @@ final class Evacuator implements Stage {
                 && task.node().filter(draft::outOfSync).isPresent()
                 && AnonymousVolumes.mounts(draft.spec(task)).stream()
                         .allMatch(mount -> mount.readOnly() || mount instanceof MountSpec.Tmpfs)
-                && Retry.canReschedule(draft.spec(service).restart(), task)
+                && RestartRules.canReschedule(draft.spec(service).restart(), task)
                 && hasWaitedForNode(draft, service, task);
     }
 

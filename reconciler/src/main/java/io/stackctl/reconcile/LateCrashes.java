@@ -8,12 +8,12 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.plan.TaskCounts;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
+import io.stackctl.rollout.Thresholds;
 import io.stackctl.schedule.Place;
-import io.stackctl.spec.Defaults;
 import io.stackctl.spec.ServiceSpec;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +24,6 @@ import java.util.Optional;
  * updated. Its rollout is then reopened, and either sees the tasks recover or applies the failure action.
  */
 final class LateCrashes {
-    /** How long a service may keep crashing after the rest of its stack has come up. */
-    private static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
 
     private LateCrashes() {}
 
@@ -54,18 +52,18 @@ final class LateCrashes {
 
     /**
      * Whether the slot keeps crashing after its monitor period, and no service that it might be waiting for is still
-     * starting. A rollout that tolerates failures then gives up before the default progress deadline.
+     * starting. A rollout that tolerates failures then gives up before the progress deadline.
      */
     static boolean isPersistent(TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
         ServiceSpec spec = draft.spec(service);
-        if (task.attempts().early() < 2 || !spec.pace().progressDeadline().equals(Defaults.PROGRESS_DEADLINE)) {
+        if (task.attempts().early() < Thresholds.CRASH_LOOP) {
             return false;
         }
         Task crash = SlotHealth.previousExit(place, task).orElse(null);
         if (crash == null || SlotHealth.lifetime(crash).compareTo(spec.update().monitor()) <= 0) {
             return false;
         }
-        Instant graceStart = crash.status().at().minus(GRACE_PERIOD);
+        Instant graceStart = crash.status().at().minus(ProgressDeadline.forLateCrashes(spec));
         if (rolling.startedAt().isAfter(graceStart)) {
             return false;
         }

@@ -108,7 +108,12 @@ final class Replacement {
         if (changes.size() == staying.size()) {
             var last = staying.getLast();
             changes.add(new Change.PutTask(TaskFactory.nextAttempt(
-                    draft, service, last, Optional.of(last.id()), draft.now(), Retry.carriedOver(draft, place, last))));
+                    draft,
+                    service,
+                    last,
+                    Optional.of(last.id()),
+                    draft.now(),
+                    Restarter.carriedOver(draft, place, last))));
         }
         draft.put(changes);
     }

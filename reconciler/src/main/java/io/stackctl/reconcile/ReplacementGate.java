@@ -5,7 +5,9 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
-import io.stackctl.rollout.MoveBudget;
+import io.stackctl.rollout.ProgressDeadline;
+import io.stackctl.rollout.ReplacementBudget;
+import io.stackctl.rollout.ReplacementBudget.Updatable;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotAvailability.State;
 import io.stackctl.rollout.SlotHealth;
@@ -32,7 +34,7 @@ final class ReplacementGate {
 
     // Both are computed on demand, because most ticks replace nothing.
     private Optional<Permits> permits = Optional.empty();
-    private Optional<MoveBudget> moves = Optional.empty();
+    private Optional<ReplacementBudget> moves = Optional.empty();
 
     /** {@code slots} is what the parallelism leaves, and {@code servingSlots} what the failures allow. */
     private record Permits(int slots, int servingSlots) {}
@@ -43,9 +45,13 @@ final class ReplacementGate {
     }
 
     /** For a rollout that has already classified its slots. */
-    ReplacementGate(TickDraft draft, Service service, SlotRolloutStates slots, AvailabilityBudget budget) {
+    ReplacementGate(TickDraft draft, Service service, SlotRolloutStates slots, Updatable budget) {
         this(draft, service);
         permits = Optional.of(ofRollout(slots, budget));
+    }
+
+    static Updatable updatable(TickDraft draft, Service service, ReplacementBudget budget) {
+        return budget.updatable(place -> Replacement.hasServingTask(draft, place), RemovedFailure.of(draft, service));
     }
 
     /** A slot that serves nothing, as on a lost node, is never held back. */
@@ -54,7 +60,7 @@ final class ReplacementGate {
             return true;
         }
         boolean failuresAllow = begun < permits().servingSlots()
-                && (isReplacedByRollout(place.occupants().getFirst()) || begun < moves().servingSlots());
+                && (isReplacedByRollout(place.occupants().getFirst()) || begun < moves().movable());
         return failuresAllow && begun < permits().slots() && !awaitsResume(place);
     }
 
@@ -137,10 +143,7 @@ final class ReplacementGate {
                 && task.occupiesSlot()
                 && task.node().isPresent()
                 && !draft.isLost(task.node())
-                && !SlotRolloutStates.hasPassed(
-                        draft,
-                        service,
-                        task.createdAt().plus(draft.spec(service).pace().progressDeadline()));
+                && !SlotRolloutStates.hasPassed(draft, service, ProgressDeadline.of(draft.spec(service), task));
     }
 
     /** The order of the service's current spec, which may be newer than that of its tasks. */
@@ -167,9 +170,9 @@ final class ReplacementGate {
         if (leaving.isEmpty()) {
             return leaving;
         }
-        MoveBudget others = budgetOf(slots.kept());
+        ReplacementBudget others = budgetOf(slots.kept());
         int failing = others.count(State.FAILING);
-        if (failing > 0 ? others.ignoresFailures() : mayStopFirst(slots, leaving)) {
+        if (failing > 0 ? others.movesFreely() : mayStopFirst(slots, leaving)) {
             return List.of();
         }
         boolean unproven = !slots.missing().isEmpty() || others.slots().stream().anyMatch(ReplacementGate::isUnproven);
@@ -181,7 +184,7 @@ final class ReplacementGate {
     /** As within a slot, the new tasks are prepared before the old ones stop. */
     private boolean mayStopFirst(Slots slots, List<Place> leaving) {
         return order() == Rollout.Order.STOP_FIRST
-                && Math.max(leaving.size(), slots.kept().size()) <= MoveBudget.freeSlots(policy(), 0)
+                && Math.max(leaving.size(), slots.kept().size()) <= ReplacementBudget.freeSlots(policy(), 0)
                 && slots.missing().isEmpty()
                 && slots.kept().stream()
                         .allMatch(place -> place.newest().phase().compareTo(Phase.READY) >= 0);
@@ -208,27 +211,28 @@ final class ReplacementGate {
         if (service.progress() instanceof Progress.Rolling rolling
                 && !draft.spec(service).mode().job()) {
             var slots = SlotRolloutStates.of(draft, service, rolling);
-            return ofRollout(slots, AvailabilityBudget.of(draft, service, rolling, slots));
+            return ofRollout(slots, updatable(draft, service, slots.budget(draft, service, rolling)));
         }
         return new Permits(
-                moves().freeSlots(task -> SlotRolloutStates.serves(draft, service, task)), moves().servingSlots());
+                moves().freeSlots(task -> SlotRolloutStates.serves(draft, service, task)), moves().movable());
     }
 
-    private Permits ofRollout(SlotRolloutStates slots, AvailabilityBudget budget) {
+    private Permits ofRollout(SlotRolloutStates slots, Updatable budget) {
         long inProgress =
                 slots.all().stream().filter(SlotRolloutState::usesParallelism).count();
-        return new Permits(MoveBudget.freeSlots(policy(), inProgress), budget.servingSlots());
+        return new Permits(ReplacementBudget.freeSlots(policy(), inProgress), budget.servingSlots());
     }
 
-    private MoveBudget moves() {
+    private ReplacementBudget moves() {
         if (moves.isEmpty()) {
             moves = Optional.of(budgetOf(draft.slotIndex(service).places()));
         }
         return moves.get();
     }
 
-    private MoveBudget budgetOf(List<Place> places) {
-        var budget = MoveBudget.of(draft.spec(service), places, node -> draft.isLost(Optional.of(node)), draft.now());
+    private ReplacementBudget budgetOf(List<Place> places) {
+        var budget = ReplacementBudget.ofMoves(
+                draft.spec(service), places, node -> draft.isLost(Optional.of(node)), draft.now());
         budget.changesAt().ifPresent(time -> draft.wakeAt(service, time));
         return budget;
     }

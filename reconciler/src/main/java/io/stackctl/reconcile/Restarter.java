@@ -9,12 +9,14 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.rollout.RestartRules;
+import io.stackctl.rollout.Retry;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.volume.VolumeMount;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -107,10 +109,10 @@ final class Restarter implements Stage {
                             ended,
                             after,
                             draft.now(),
-                            Retry.carriedOver(draft, place, ended).early(attempts.early())))
+                            carriedOver(draft, place, ended).early(attempts.early())))
                     : Optional.empty();
         }
-        return Retry.of(spec.restart(), spec.mode().job(), ended)
+        return Retry.of(spec, place, ended)
                 .map(retry -> TaskFactory.nextAttempt(
                         draft,
                         service,
@@ -121,9 +123,16 @@ final class Restarter implements Stage {
                                 .early(attempts.early())));
     }
 
+    /** The restart counts for the successor of a task that did not end on its own. */
+    static Attempts carriedOver(TickDraft draft, Place place, Task task) {
+        Instant lastSeen =
+                draft.isLost(task.node()) ? draft.lastContact(task.node().orElseThrow()) : draft.now();
+        return SlotHealth.carriedOver(draft.spec(task), place, task, lastSeen);
+    }
+
     /** Whether a task that its host or engine interrupts gets a successor. */
     static boolean returnsAfterInterruption(TickDraft draft, ServiceSpec spec, Task task) {
-        return Retry.canReschedule(spec.restart(), task) || standbyKeepsItRunning(draft, spec, task);
+        return RestartRules.canReschedule(spec.restart(), task) || standbyKeepsItRunning(draft, spec, task);
     }
 
     /** The lease that a standby adds must not stop a service for good, nor may the loss of its node or engine. */

@@ -7,6 +7,10 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.ReplacementBudget;
+import io.stackctl.rollout.ReplacementBudget.Updatable;
+import io.stackctl.rollout.RestartRules;
+import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
@@ -16,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Advances one service's rollout by one tick. All decisions use the slot states from the start of the step. */
 final class RolloutStep {
@@ -25,6 +30,7 @@ final class RolloutStep {
     private final Progress.Rolling rolling;
     private final Rollout policy;
     private final SlotRolloutStates slots;
+    private final ReplacementBudget budget;
 
     private RolloutStep(TickDraft draft, StartOrder order, Service service, Progress.Rolling rolling) {
         this.draft = draft;
@@ -33,6 +39,7 @@ final class RolloutStep {
         this.rolling = rolling;
         this.policy = RolloutMonitor.policy(draft, service, rolling);
         this.slots = SlotRolloutStates.of(draft, service, rolling);
+        this.budget = slots.budget(draft, service, rolling);
     }
 
     static void run(TickDraft draft, StartOrder order, Service service, Progress.Rolling rolling) {
@@ -56,16 +63,16 @@ final class RolloutStep {
             }
             return;
         }
-        if (slots.failedCount() > maxFailures() && !toleratesFailures()) {
+        if (budget.exceedsFailureRatio(slots.failedCount()) && !toleratesFailures()) {
             fail(slots.firstFailedTask());
             return;
         }
         Replacement.dropUnneeded(draft, service);
 
         int canaryLimit = Canary.remainingSlots(draft, service); // Unlimited without a canary.
-        List<Place> toUpdate = canaryLimit > 0 ? slots.inStage(SlotRolloutState.Stage.OUTDATED) : List.of();
-        var budget = AvailabilityBudget.of(draft, service, rolling, slots);
-        if (budget.withdraws() && withdrawReplacements()) {
+        List<Place> toUpdate = canaryLimit > 0 ? candidates() : List.of();
+        Updatable updatable = ReplacementGate.updatable(draft, service, budget);
+        if (updatable.withdraws() && withdrawReplacements()) {
             return;
         }
         List<Place> idle = idleProjectSlots(toUpdate);
@@ -83,7 +90,7 @@ final class RolloutStep {
 
         int inProgress = slots.count(SlotRolloutState.Stage.IN_WORK);
         if (!toUpdate.isEmpty()) {
-            replaceWithin(budget, toUpdate, canaryLimit);
+            replaceWithin(updatable, toUpdate, canaryLimit);
             return;
         }
         if (inProgress == 0 && !draft.reachedChangeLimit()) {
@@ -91,18 +98,33 @@ final class RolloutStep {
         }
     }
 
+    /** A slot that has no node would use up a canary without showing anything. */
+    private List<Place> candidates() {
+        List<Place> outdated = slots.inStage(SlotRolloutState.Stage.OUTDATED);
+        if (service.canary().isEmpty()) {
+            return outdated;
+        }
+        List<Place> placed = outdated.stream()
+                .filter(place -> !SlotAvailability.lacksNode(place.newest()))
+                .toList();
+        return placed.isEmpty() ? outdated : placed;
+    }
+
     /** Stops the new tasks that are about to take over from serving tasks, and returns whether there were any. */
     private boolean withdrawReplacements() {
         boolean withdrawn = false;
         for (SlotRolloutState slot : slots.all()) {
-            if (slot.stage() != SlotRolloutState.Stage.IN_WORK || slot.evidence() != SlotRolloutState.Evidence.NONE) {
+            if (slot.stage() != SlotRolloutState.Stage.IN_WORK
+                    || slot.availability().countsAsFailure()
+                    || slot.wasAlreadyBroken()) {
                 continue;
             }
             List<Task> tasks = slot.place().occupants();
             boolean replacesOldTask = tasks.size() > 1 && OutdatedTasks.isOutdated(draft, service, tasks.getFirst());
             if (replacesOldTask && Replacement.isServing(draft, tasks.getFirst())) {
                 // A task that must not run twice stays in the history, which keeps the rollout from repeating it.
-                boolean repeatable = Retry.canReschedule(draft.spec(service).restart(), tasks.getLast());
+                boolean repeatable =
+                        RestartRules.canReschedule(draft.spec(service).restart(), tasks.getLast());
                 draft.put(TaskShutdown.begin(draft, tasks.getLast(), repeatable ? Desired.REMOVE : Desired.SHUTDOWN));
                 withdrawn = true;
             }
@@ -111,14 +133,26 @@ final class RolloutStep {
     }
 
     /** Fails the rollout once the budget allows no further slot, and the spec can no longer recover. */
-    private void replaceWithin(AvailabilityBudget budget, List<Place> toUpdate, int canaryLimit) {
-        if (budget.servingSlots() == 0
+    private void replaceWithin(Updatable updatable, List<Place> toUpdate, int canaryLimit) {
+        if (updatable.servingSlots() == 0
                 && toUpdate.stream().allMatch(place -> Replacement.hasServingTask(draft, place))) {
-            budget.failure().ifPresent(this::fail);
+            finalFailure(updatable).ifPresent(this::fail);
             return;
         }
-        int limit = new ReplacementGate(draft, service, slots, budget).updatable(toUpdate);
+        int limit = new ReplacementGate(draft, service, slots, updatable).updatable(toUpdate);
         replaceBrokenFirst(draft, service, policy, toUpdate, Math.min(limit, canaryLimit));
+    }
+
+    /** Empty while the spec may still recover. */
+    private Optional<Task> finalFailure(Updatable updatable) {
+        Predicate<SlotRolloutState> gaveUp = slot -> slot.stage() == SlotRolloutState.Stage.FAILED_FOR_GOOD;
+        if (budget.exceedsFailureRatio(slots.suspects().stream().filter(gaveUp).count())) {
+            return Optional.of(slots.firstFailedTask());
+        }
+        return updatable
+                .failure()
+                .filter(_ ->
+                        slots.all().stream().filter(SlotRolloutState::isUpdated).allMatch(gaveUp));
     }
 
     private boolean isInMonitorPeriod(SlotRolloutState slot) {
@@ -140,7 +174,7 @@ final class RolloutStep {
     private long failedForGood() {
         return slots.all().stream()
                 .filter(slot -> slot.stage() == SlotRolloutState.Stage.FAILED_FOR_GOOD
-                        && slot.evidence() != SlotRolloutState.Evidence.UNRELATED
+                        && !slot.wasAlreadyBroken()
                         && !endedUnderPreviousSpec(slot.place()))
                 .count();
     }
@@ -150,10 +184,6 @@ final class RolloutStep {
                 && service.previous()
                         .filter(previous -> place.newest().version().compareTo(previous) <= 0)
                         .isPresent();
-    }
-
-    private double maxFailures() {
-        return AvailabilityBudget.maxFailures(service, rolling, policy);
     }
 
     private boolean toleratesFailures() {
@@ -215,7 +245,7 @@ final class RolloutStep {
      * too many of them never come up, the release fails.
      */
     private void finish(Progress outcome) {
-        boolean tooManyNeverStarted = failedForGood() > maxFailures();
+        boolean tooManyNeverStarted = budget.exceedsFailureRatio(failedForGood());
         if (tooManyNeverStarted && outcome instanceof Progress.Paused paused && !paused.userRequested()) {
             Optional<Release> release = releaseUndoneByFailure();
             if (release.isPresent()) {

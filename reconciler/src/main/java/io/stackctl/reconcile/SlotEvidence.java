@@ -3,15 +3,16 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.reconcile.SlotRolloutState.Evidence;
 import io.stackctl.reconcile.SlotRolloutState.Stage;
+import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.rollout.SlotAvailability.State;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
-import io.stackctl.spec.ServiceSpec;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Decides what an updated slot shows about the spec being rolled out. Unlike a rollout's failure count, this covers the
+ * Adds what only a rollout knows to the availability of an updated slot. Unlike the failure count, this covers the
  * tasks of earlier rollouts to the same spec, so a retry does not forget that the spec fails.
  */
 final class SlotEvidence {
@@ -36,31 +37,40 @@ final class SlotEvidence {
             stage = Stage.WATCHED;
         }
 
-        if (BrokenSlots.wasAlreadyBroken(place, task)) {
+        if (slot.wasAlreadyBroken()) {
             if (onProbation && task.attempts().early() > 1) {
                 stage = Stage.FAILED_FOR_GOOD;
             } else if (stage == Stage.IN_WORK && broken.isStalled(task)) {
                 stage = Stage.WATCHED;
             }
-            return new SlotRolloutState(place, stage, Optional.empty(), Evidence.UNRELATED);
-        }
-        if (onProbation && LateCrashes.isPersistent(draft, service, rolling, place, task)) {
+        } else if (onProbation && LateCrashes.isPersistent(draft, service, rolling, place, task)) {
             stage = Stage.FAILED_FOR_GOOD;
         }
-        boolean unavailable = stage != Stage.DONE && !blocked && !Replacement.isServing(draft, task);
-        boolean hadItsChance =
-                stage == Stage.FAILED_FOR_GOOD || !RolloutMonitor.createdByRollout(draft, service, rolling, task);
-        boolean suspect = onProbation || (unavailable && hadItsChance);
-        return new SlotRolloutState(place, stage, slot.failure(), suspect ? Evidence.SUSPECT : Evidence.NONE);
+        State state =
+                onProbation ? State.FAILING : blocked ? State.ABSENT : stateIn(stage, draft, service, rolling, slot);
+        return new SlotRolloutState(slot.availability().with(state), stage, slot.failure());
     }
 
-    static SlotRolloutState ofEndedTask(ServiceSpec spec, SlotRolloutState slot, Task task) {
-        if (BrokenSlots.wasAlreadyBroken(slot.place(), task)) {
-            return new SlotRolloutState(slot.place(), slot.stage(), Optional.empty(), Evidence.UNRELATED);
+    private static State stateIn(
+            Stage stage, TickDraft draft, Service service, Progress.Rolling rolling, SlotRolloutState slot) {
+        Task task = slot.availability().task();
+        boolean serves = Replacement.isServing(draft, task);
+        if (serves && mayRepeatCrash(draft, service, slot.place())) {
+            return State.ON_TRIAL;
         }
-        if (slot.stage() == Stage.FAILED_FOR_GOOD && SlotHealth.isLongRunning(spec) && SlotHealth.crashed(spec, task)) {
-            return new SlotRolloutState(slot.place(), slot.stage(), slot.failure(), Evidence.SUSPECT);
+        if (stage == Stage.DONE || serves) {
+            return stage == Stage.DONE ? State.PROVEN : State.MONITORED;
         }
-        return slot;
+        boolean hadItsChance =
+                stage != Stage.IN_WORK || !RolloutMonitor.createdByRollout(draft, service, rolling, task);
+        return hadItsChance ? State.FAILING : State.STARTING;
+    }
+
+    private static boolean mayRepeatCrash(TickDraft draft, Service service, Place place) {
+        Optional<Instant> trialEnd = SlotHealth.inheritedProbation(draft.spec(service), place)
+                .flatMap(probation -> place.newest().status().runningSince().map(since -> since.plus(probation)));
+        return trialEnd.isPresent()
+                && !Rollbacks.restoresConvergedSpec(draft.state(), service)
+                && !SlotRolloutStates.hasPassed(draft, service, trialEnd.get());
     }
 }

@@ -2,18 +2,26 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.SlotAvailability;
+import io.stackctl.rollout.SlotAvailability.Role;
 import io.stackctl.schedule.Place;
 import java.util.Optional;
 
 /**
- * The rollout state of one slot.
+ * How far a rollout has come in one slot.
  *
  * @param failure the failed task, if the slot counts as failed
- * @param evidence what the slot shows about the spec being rolled out
  */
-record SlotRolloutState(Place place, Stage stage, Optional<Task> failure, Evidence evidence) {
-    SlotRolloutState(Place place, Stage stage, Optional<Task> failure) {
-        this(place, stage, failure, Evidence.NONE);
+record SlotRolloutState(SlotAvailability availability, Stage stage, Optional<Task> failure) {
+    SlotRolloutState {
+        failure = failure.filter(_ -> availability.role() == Role.CURRENT);
+    }
+
+    Place place() {
+        return availability.place();
+    }
+
+    boolean wasAlreadyBroken() {
+        return availability.role() == Role.ALREADY_BROKEN;
     }
 
     boolean isUpdated() {
@@ -21,21 +29,12 @@ record SlotRolloutState(Place place, Stage stage, Optional<Task> failure, Eviden
     }
 
     boolean lacksNode() {
-        return place.newest().occupiesSlot() && SlotAvailability.lacksNode(place.newest());
+        return place().newest().occupiesSlot() && SlotAvailability.lacksNode(place().newest());
     }
 
     /** A replacement without a node gives way to the other slots, and passes the gate again before it gets one. */
     boolean usesParallelism() {
-        return stage == Stage.IN_WORK && !(lacksNode() && place.occupants().size() > 1);
-    }
-
-    enum Evidence {
-        /** Nothing speaks against the spec. */
-        NONE,
-        /** The spec has crashed in the slot or did not come up before this rollout, and has not recovered. */
-        SUSPECT,
-        /** The slot was already broken under an earlier spec. */
-        UNRELATED
+        return stage == Stage.IN_WORK && !(lacksNode() && place().occupants().size() > 1);
     }
 
     enum Stage {

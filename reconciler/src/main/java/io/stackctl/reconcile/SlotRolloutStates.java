@@ -8,6 +8,8 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.ProgressDeadline;
+import io.stackctl.rollout.ReplacementBudget;
+import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
@@ -31,6 +33,16 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         return new SlotRolloutStates(UnplacedSlots.classify(draft, service, rolling, all));
     }
 
+    /** During a canary, the failure ratio applies to the canary's slots only. */
+    ReplacementBudget budget(TickDraft draft, Service service, Progress.Rolling rolling) {
+        return new ReplacementBudget(
+                draft.spec(service),
+                RolloutMonitor.policy(draft, service, rolling),
+                Math.min(rolling.slots(), service.canary().orElse(Integer.MAX_VALUE)),
+                all.stream().map(SlotRolloutState::availability).toList(),
+                draft.now());
+    }
+
     int count(SlotRolloutState.Stage stage) {
         int count = 0;
         for (var slotState : all) {
@@ -49,7 +61,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
 
     List<SlotRolloutState> suspects() {
         return all.stream()
-                .filter(slot -> slot.evidence() == SlotRolloutState.Evidence.SUSPECT)
+                .filter(slot -> slot.availability().countsAsFailure())
                 .toList();
     }
 
@@ -84,8 +96,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             return SlotEvidence.ofLiveTask(draft, service, rolling, broken, slot, current.get());
         }
         return lastAttempt(draft, service, rolling, place)
-                .map(task -> SlotEvidence.ofEndedTask(
-                        draft.spec(service), classifyEnded(draft, service, rolling, place, task), task))
+                .map(task -> classifyEnded(draft, service, rolling, place, task))
                 .orElseGet(() -> classifyOutdated(draft, place));
     }
 
@@ -100,8 +111,10 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         boolean created = RolloutMonitor.createdByRollout(draft, service, rolling, task);
         boolean serves = serves(draft, service, task);
         if (!serves && waitsForNodeSync(draft, service, place)) {
-            return new SlotRolloutState(place, SlotRolloutState.Stage.LEFT_OUT, Optional.empty());
+            return new SlotRolloutState(
+                    SlotAvailability.outdated(place), SlotRolloutState.Stage.LEFT_OUT, Optional.empty());
         }
+        var availability = SlotAvailability.ofTask(draft.spec(service), place, task, draft.now());
         boolean overdue = !serves && isOverdue(draft, service, rolling, task);
         // A one-shot service may need several attempts, as its restart policy allows.
         boolean oneShot = ProjectLifecycle.isOneShot(draft.spec(service));
@@ -110,29 +123,30 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 ? lastAttempt(draft, service, rolling, place).or(() -> Optional.of(task))
                 : Optional.<Task>empty();
         if (Jobs.succeeded(task)) {
-            return new SlotRolloutState(place, SlotRolloutState.Stage.DONE, Optional.empty());
+            return new SlotRolloutState(availability, SlotRolloutState.Stage.DONE, Optional.empty());
         }
         if (overdue) {
-            return new SlotRolloutState(place, SlotRolloutState.Stage.FAILED_FOR_GOOD, failure);
+            return new SlotRolloutState(availability, SlotRolloutState.Stage.FAILED_FOR_GOOD, failure);
         }
-        if (!hasOutdatedTask && task.awaitsNextRun(draft.now())) {
-            // The task waits for its next periodic run. It was created when the previous run ended, so the update delay
-            // for the next slot counts from its creation.
+        boolean betweenRuns =
+                task.awaitsNextRun(draft.now()) || SlotHealth.followsCompletedRun(draft.spec(service), place, task);
+        if (!hasOutdatedTask && betweenRuns) {
+            // The previous run succeeded. The update delay counts from its end, which is when this task was created.
             var next = task.createdAt()
                     .plus(RolloutMonitor.policy(draft, service, rolling).delay());
             boolean delayElapsed = !created || hasPassed(draft, service, next);
             return new SlotRolloutState(
-                    place, delayElapsed ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.IN_WORK, failure);
+                    availability, delayElapsed ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.IN_WORK, failure);
         }
         boolean job = draft.spec(service).mode().job();
         if (serves && !hasOutdatedTask && !job && !oneShot) {
             return new SlotRolloutState(
-                    place,
+                    availability,
                     created ? stageOnceServing(draft, service, rolling, task) : SlotRolloutState.Stage.DONE,
                     failure);
         }
         return new SlotRolloutState(
-                place,
+                availability,
                 failed || (!created && !hasOutdatedTask)
                         ? SlotRolloutState.Stage.WATCHED
                         : SlotRolloutState.Stage.IN_WORK,
@@ -169,15 +183,16 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 ? task.phase().failure() && RolloutMonitor.createdByRollout(draft, service, rolling, task)
                 : task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, place, task);
         boolean succeeded = task.phase() == Phase.COMPLETE && !failedEarly;
+        var availability = SlotAvailability.ofTask(draft.spec(service), place, task, draft.now());
         return new SlotRolloutState(
-                place,
+                succeeded ? availability.with(SlotAvailability.State.PROVEN) : availability,
                 succeeded ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.FAILED_FOR_GOOD,
                 failedEarly ? Optional.of(task) : Optional.empty());
     }
 
     private static SlotRolloutState classifyOutdated(TickDraft draft, Place place) {
         return new SlotRolloutState(
-                place,
+                SlotAvailability.outdated(place),
                 SlotUpdates.isReplaceable(draft.state(), place)
                         ? SlotRolloutState.Stage.OUTDATED
                         : SlotRolloutState.Stage.LEFT_OUT,

@@ -5,9 +5,12 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.reconcile.SlotRolloutState.Evidence;
 import io.stackctl.reconcile.SlotRolloutState.Stage;
+import io.stackctl.rollout.SlotAvailability;
+import io.stackctl.rollout.SlotAvailability.Role;
+import io.stackctl.rollout.SlotAvailability.State;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.rollout.Thresholds;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.ServiceSpec;
@@ -20,8 +23,6 @@ import java.util.Optional;
 
 /** Decides how long a rollout waits for the slots whose new task has no node. They wait while the others are updated. */
 final class UnplacedSlots {
-    /** Allows for the room that the rollout's last old tasks are still giving up. */
-    private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
 
     private final TickDraft draft;
     private final Service service;
@@ -61,19 +62,21 @@ final class UnplacedSlots {
         if (Replacement.hasServingTask(draft, place)
                 && !OutdatedTasks.isOutdated(draft, service, place.occupants().getFirst())) {
             // The slot has the spec, and only waits to move.
-            return new SlotRolloutState(place, Stage.LEFT_OUT, Optional.empty());
+            return new SlotRolloutState(SlotAvailability.outdated(place), Stage.LEFT_OUT, Optional.empty());
         }
-        boolean unrelatedToSpec = slot.evidence() == Evidence.UNRELATED || Replacement.isOnDrainedNode(draft, place);
+        boolean unrelatedToSpec = slot.wasAlreadyBroken() || Replacement.isOnDrainedNode(draft, place);
         boolean specIsBlameless = (unrelatedToSpec && lastProgress.isPresent()) || wasAlreadyStranded(place);
-        if (specIsBlameless && needsOperator(task) && hasWaited(task, GRACE_PERIOD)) {
+        if (specIsBlameless && needsOperator(task) && hasWaited(task, Thresholds.BLOCKED_GRACE)) {
             // A spec that has run nowhere still gets the failure action.
-            Evidence evidence = lastProgress.isPresent() ? Evidence.UNRELATED : Evidence.NONE;
-            return new SlotRolloutState(place, Stage.FAILED_FOR_GOOD, Optional.empty(), evidence);
+            Role role = lastProgress.isPresent() ? Role.ALREADY_BROKEN : Role.CURRENT;
+            return new SlotRolloutState(
+                    slot.availability().with(State.ABSENT).with(role), Stage.FAILED_FOR_GOOD, Optional.empty());
         }
         if (Replacement.hasServingTask(draft, place)
                 && (slot.stage() == Stage.IN_WORK
                         || !hasWaited(task, draft.spec(service).pace().progressDeadline()))) {
-            return new SlotRolloutState(place, Stage.IN_WORK, Optional.empty());
+            return new SlotRolloutState(
+                    slot.availability().with(State.STARTING).with(Role.CURRENT), Stage.IN_WORK, Optional.empty());
         }
         return slot;
     }

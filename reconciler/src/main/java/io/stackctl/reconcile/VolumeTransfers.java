@@ -5,6 +5,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.standby.Promotion;
 import io.stackctl.volume.VolumeMount;
@@ -54,7 +55,7 @@ final class VolumeTransfers implements Stage {
         ServiceSpec spec = draft.spec(task);
         return VolumeMount.isOneOff(spec)
                 && usesVolumeInTransfer(draft, task)
-                && !Retry.canReschedule(
+                && !RestartRules.canReschedule(
                         draft.spec(draft.state().services().get(task.service()).orElseThrow())
                                 .restart(),
                         task)

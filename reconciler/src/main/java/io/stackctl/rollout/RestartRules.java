@@ -35,6 +35,14 @@ public final class RestartRules {
                 && task.notBefore().isAfter(now);
     }
 
+    /**
+     * Whether a task that was lost or must leave its node may be replaced, given that its progress is unknown. A task
+     * that was never allowed to run can always be replaced.
+     */
+    public static boolean canReschedule(Restart policy, Task task) {
+        return policy.condition() != Restart.Condition.NONE || task.desired() == Desired.READY;
+    }
+
     private static boolean allows(Restart.Condition condition, boolean job, Phase end) {
         return switch (condition) {
             case NONE -> false;

@@ -12,9 +12,7 @@ import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,36 +26,45 @@ public sealed interface ServiceVerdict {
     /** A task does not serve yet, or a job has not completed yet. */
     record Starting() implements ServiceVerdict {}
 
-    /** The task has ended and is not replaced, or it lacks a node, an address or its data. */
+    /** The task has ended and is not replaced, has become unhealthy, is overdue, or lacks a node, an address or its data. */
     record Blocked(Task task) implements ServiceVerdict {}
 
     /** {@code lastExit} is empty if the task history has dropped it. The slot may be serving at this moment. */
     record CrashLooping(int restarts, Optional<Task> lastExit) implements ServiceVerdict {}
 
     /** The worst verdict of the service's slots. */
-    static ServiceVerdict of(
-            Service service,
-            ServiceSpec spec,
-            List<Task> tasks,
-            List<Node> nodes,
-            Instant now,
-            CrashThresholds thresholds) {
+    static ServiceVerdict of(Service service, ServiceSpec spec, List<Task> tasks, List<Node> nodes, Instant now) {
+        List<Node> down = nodes.stream()
+                .filter(node -> node.status().state() == Node.State.DOWN)
+                .toList();
         Slots slots = Slots.of(service, spec, Place.all(tasks), nodes);
         ServiceVerdict worst = slots.missing().isEmpty() ? new Idle() : new Starting();
         for (Place place : slots.kept()) {
-            ServiceVerdict verdict = ofSlot(spec, place, now, thresholds);
-            if (severity(verdict) > severity(worst) && isAwaited(place, nodes)) {
+            ServiceVerdict verdict = ofSlot(spec, place, now);
+            if (verdict instanceof Up && isOnDownNode(currentTask(place), down)) {
+                verdict = new Blocked(currentTask(place));
+            }
+            if (verdict.severity(now) > worst.severity(now) && isAwaited(place, nodes)) {
                 worst = verdict;
             }
         }
         return worst;
     }
 
-    static ServiceVerdict ofSlot(ServiceSpec spec, Place place, Instant now, CrashThresholds thresholds) {
+    static ServiceVerdict ofSlot(ServiceSpec spec, Place place, Instant now) {
         Task task = currentTask(place);
-        return isCrashLooping(spec, place, task, now, thresholds)
-                ? new CrashLooping(SlotHealth.restarts(task), SlotHealth.previousExit(place, task))
-                : ofTask(spec, task, now);
+        ServiceVerdict atThisMoment = ofTask(spec, task, now);
+        if (!fillsSlot(task) || !isFailing(spec, place, task, now)) {
+            return atThisMoment;
+        }
+        if (SlotHealth.restarts(task) >= Thresholds.CRASH_LOOP) {
+            return new CrashLooping(SlotHealth.restarts(task), SlotHealth.previousExit(place, task));
+        }
+        return atThisMoment instanceof Starting
+                        && SlotHealth.isLongRunning(spec)
+                        && SlotAvailability.isStuck(spec, task, now)
+                ? new Blocked(task)
+                : atThisMoment;
     }
 
     /** The verdict at this moment, without the slot's history, so never {@link CrashLooping}. */
@@ -100,6 +107,17 @@ public sealed interface ServiceVerdict {
         return this instanceof Up || this instanceof Idle;
     }
 
+    /** Whether waiting is pointless. */
+    default boolean isBroken(Instant now) {
+        if (!(this instanceof Blocked(Task task))) {
+            return this instanceof CrashLooping;
+        }
+        boolean dataIsComing = task.waitsFor(WaitReason.Restore.class)
+                || (task.waitReason().orElse(null) instanceof WaitReason.Volume wait && wait.inProgress());
+        return !task.alive()
+                || (!dataIsComing && !now.isBefore(task.status().at().plus(Thresholds.BLOCKED_GRACE)));
+    }
+
     private static ServiceVerdict afterExit(ServiceSpec spec, Task task) {
         Restart restart = spec.restart();
         boolean canComplete = spec.mode().job() || restart.condition() != Restart.Condition.ANY || restart.periodic();
@@ -111,54 +129,29 @@ public sealed interface ServiceVerdict {
         return finished || task.phase().failure() ? new Blocked(task) : new Starting();
     }
 
-    private static boolean isCrashLooping(
-            ServiceSpec spec, Place place, Task task, Instant now, CrashThresholds thresholds) {
-        int restarts = SlotHealth.restarts(task);
-        if (restarts < 2 || !fillsSlot(task)) {
-            return false;
+    /** A job has no probation, so its attempt counts as failing until it has run for a while. */
+    private static boolean isFailing(ServiceSpec spec, Place place, Task task, Instant now) {
+        if (SlotHealth.isLongRunning(spec)) {
+            return SlotAvailability.ofTask(spec, place, task, now).state() == SlotAvailability.State.FAILING;
         }
-        Optional<Task> exit = SlotHealth.previousExit(place, task);
-        Optional<Task> crash = exit.filter(ended -> SlotHealth.isKeptRunning(spec) && SlotHealth.crashed(spec, ended));
-        Instant start = thresholds.crashesAfter().orElse(null);
-        if (start != null
-                && crash.filter(ended -> ended.status().at().isAfter(start)).isEmpty()) {
-            return false;
-        }
-        Optional<Duration> longestRun = longestRunAfter(exit, place, now);
-        if (crash.isPresent() && longestRun.orElse(Duration.ZERO).compareTo(SlotHealth.lifetime(crash.get())) < 0) {
-            return true;
-        }
-        return restarts >= thresholds.restarts()
-                && longestRun
-                        .filter(run -> run.compareTo(thresholds.recovery()) >= 0)
-                        .isEmpty();
+        return now.isBefore(task.status().runningSince().orElse(now).plus(Thresholds.MAX_WATCH));
     }
 
-    /** A moved task inherits the restart count, so the task that it replaced can show that the slot had recovered. */
-    private static Optional<Duration> longestRunAfter(Optional<Task> exit, Place place, Instant now) {
-        return place.tasks().stream()
-                .filter(task -> exit.isEmpty()
-                        || task.creationOrder().compareTo(exit.get().creationOrder()) > 0)
-                .flatMap(task -> task
-                        .status()
-                        .runningSince()
-                        .map(since -> Duration.between(
-                                since, task.alive() ? now : task.status().at()))
-                        .stream())
-                .max(Comparator.naturalOrder());
+    private static boolean isOnDownNode(Task task, List<Node> down) {
+        return down.stream().anyMatch(node -> task.node().equals(Optional.of(node.id())));
     }
 
     private static boolean fillsSlot(Task task) {
         return task.alive() && task.occupiesSlot();
     }
 
-    private static int severity(ServiceVerdict verdict) {
-        return switch (verdict) {
+    private int severity(Instant now) {
+        return switch (this) {
             case Idle _ -> 0;
             case Up _ -> 1;
             case Starting _ -> 2;
-            case Blocked _ -> 3;
-            case CrashLooping _ -> 4;
+            case Blocked _ -> isBroken(now) ? 4 : 3;
+            case CrashLooping _ -> 5;
         };
     }
 }

@@ -16,8 +16,6 @@ import java.util.Optional;
 
 /** Judges from a slot's task history whether a task that replaces a crashed one has recovered. */
 public final class SlotHealth {
-    /** The longest that a single crash extends the monitor period of the next task. */
-    private static final Duration MAX_PROBATION_AFTER_ONE_CRASH = Duration.ofMinutes(1);
 
     private SlotHealth() {}
 
@@ -38,7 +36,7 @@ public final class SlotHealth {
         return attempts.consecutive() > attempts.total();
     }
 
-    /** The consecutive restarts of the task's slot, without those under earlier specs. */
+    /** The consecutive failures of the task's slot, without those under earlier specs. */
     public static int restarts(Task task) {
         return Math.min(task.attempts().consecutive(), task.attempts().total());
     }
@@ -54,7 +52,64 @@ public final class SlotHealth {
         return task.phase() == Phase.COMPLETE
                 && spec.restart().condition() == Restart.Condition.ANY
                 && !spec.restart().periodic()
-                && lifetime(task).compareTo(spec.update().monitor()) <= 0;
+                && lifetime(task)
+                                .compareTo(Collections.max(List.of(spec.update().monitor(), Thresholds.MIN_RUN)))
+                        <= 0;
+    }
+
+    /** The slot's failures in a row, including the end of this task. Those that the task had outlived are forgotten. */
+    static int failuresAfter(ServiceSpec spec, Place place, Task ended) {
+        if (ended.phase() == Phase.COMPLETE && !crashed(spec, ended)) {
+            return 0;
+        }
+        return hasOutlivedFailures(spec, place, ended) ? 1 : ended.attempts().consecutive() + 1;
+    }
+
+    /** The cap on the probation after a single crash does not apply, or a crash every two minutes would never be a loop. */
+    private static boolean hasOutlivedFailures(ServiceSpec spec, Place place, Task ended) {
+        Duration lifetime = lifetime(ended);
+        return lifetime.compareTo(Limits.RESTARTS_FORGIVEN_AFTER) >= 0
+                || previousExit(place, ended)
+                        .filter(_ -> isKeptRunning(spec) && lifetime.compareTo(Thresholds.MIN_RUN) > 0)
+                        .map(previous -> crashed(spec, previous) ? timeToCrash(place, previous) : Duration.ZERO)
+                        .filter(lasted -> lifetime.compareTo(lasted.multipliedBy(2)
+                                        .plus(spec.update().monitor()))
+                                > 0)
+                        .isPresent();
+    }
+
+    /** The restart counts for the successor of a task that was moved or interrupted. A recovery need not be proved again. */
+    public static Attempts carriedOver(ServiceSpec spec, Place place, Task task, Instant lastSeen) {
+        Attempts attempts = task.attempts();
+        Duration required = probation(spec, place, task).orElse(spec.update().monitor());
+        boolean recovered = task.status().runningSince().isPresent()
+                && uptime(task, lastSeen).compareTo(required) >= 0;
+        return recovered ? new Attempts(attempts.total(), 0, attempts.early(), attempts.recent()) : attempts;
+    }
+
+    /** Whether the task restarts a worker of its spec that ran past the monitor period and exited successfully. */
+    public static boolean followsCompletedRun(ServiceSpec spec, Place place, Task task) {
+        return task.attempts().total() > 0
+                && restarts(task) == 0
+                && isKeptRunning(spec)
+                && previousExit(place, task)
+                        .filter(exit -> exit.phase() == Phase.COMPLETE)
+                        .isPresent();
+    }
+
+    /** Whether the slot was broken before it got the task's spec, and has not failed in a new way since. */
+    public static boolean wasAlreadyBroken(Place place, Task task) {
+        if (!inheritsFailures(task.attempts())) {
+            return false;
+        }
+        boolean exited = task.phase().failure() || task.phase() == Phase.COMPLETE;
+        if (!exited || task.attempts().total() > 0) {
+            return true;
+        }
+        return previousExit(place, task)
+                .filter(previous -> previous.phase() == task.phase()
+                        && previous.status().exitCode().equals(task.status().exitCode()))
+                .isPresent();
     }
 
     /** The slot's last task before this one that ended on its own, if the history still has it. */
@@ -81,8 +136,8 @@ public final class SlotHealth {
             return Optional.empty();
         }
         Duration doubled =
-                previous.map(crash -> timeToCrash(place, crash).multipliedBy(2)).orElse(MAX_PROBATION_AFTER_ONE_CRASH);
-        Duration limit = restarts(task) > 1 ? Limits.RESTARTS_FORGIVEN_AFTER : MAX_PROBATION_AFTER_ONE_CRASH;
+                previous.map(crash -> timeToCrash(place, crash).multipliedBy(2)).orElse(Thresholds.MAX_WATCH);
+        Duration limit = restarts(task) > 1 ? Limits.RESTARTS_FORGIVEN_AFTER : Thresholds.MAX_WATCH;
         return Optional.of(
                 Collections.min(List.of(doubled, limit)).plus(spec.update().monitor()));
     }
@@ -101,7 +156,7 @@ public final class SlotHealth {
             return lasted.compareTo(Limits.RESTARTS_FORGIVEN_AFTER) < 0 ? lasted : Duration.ZERO;
         }
         long sinceDue = Duration.between(crash.notBefore(), crash.status().at()).toMillis();
-        return Duration.ofMillis(Math.clamp(sinceDue, 0, MAX_PROBATION_AFTER_ONE_CRASH.toMillis() / 2));
+        return Duration.ofMillis(Math.clamp(sinceDue, 0, Thresholds.MAX_WATCH.toMillis() / 2));
     }
 
     /** A project's deploy starts a failed task again without counting a restart. */
@@ -154,7 +209,7 @@ public final class SlotHealth {
             return Optional.empty();
         }
         Duration doubled = lifetime(crash).multipliedBy(2);
-        return Optional.of(Collections.min(List.of(doubled, MAX_PROBATION_AFTER_ONE_CRASH))
+        return Optional.of(Collections.min(List.of(doubled, Thresholds.MAX_WATCH))
                 .plus(spec.update().monitor()));
     }
 

@@ -20,11 +20,6 @@ import java.util.TreeMap;
  * period or have failed. Not thread-safe.
  */
 public final class StartWatch {
-    /** A task may crash twice only because a service that it needs is starting too. */
-    public static final int MAX_RESTARTS = 3;
-
-    /** The scheduler or the node may not have noticed the command's change yet. */
-    private static final Duration BLOCKED_GRACE = Duration.ofSeconds(10);
 
     /** What the command does next. */
     public sealed interface Result {}
@@ -44,14 +39,12 @@ public final class StartWatch {
         private boolean passedMonitor;
     }
 
-    private final CrashThresholds thresholds;
-    private final Duration maxMonitor;
+    private final Instant start;
     private final Map<ServiceId, Map<Slot, History>> histories = new TreeMap<>();
 
-    /** Crashes until {@code start} do not count. {@code maxMonitor} caps {@code update_config.monitor}. */
-    public StartWatch(Instant start, Duration maxMonitor) {
-        this.thresholds = CrashThresholds.after(start);
-        this.maxMonitor = maxMonitor;
+    /** Crashes until {@code start} do not count. */
+    public StartWatch(Instant start) {
+        this.start = start;
     }
 
     /** Periods are measured between calls, so an offset of {@code now} from the leader's clock does not shorten them. */
@@ -71,7 +64,10 @@ public final class StartWatch {
 
     private Result observeSlot(ServiceSpec spec, Place place, Instant now) {
         Task task = ServiceVerdict.currentTask(place);
-        ServiceVerdict verdict = ServiceVerdict.ofSlot(spec, place, now, thresholds);
+        ServiceVerdict verdict = ServiceVerdict.ofSlot(spec, place, now);
+        if (verdict instanceof ServiceVerdict.CrashLooping loop && !mayCrashAgain(spec, loop, task, now)) {
+            verdict = ServiceVerdict.ofTask(spec, task, now);
+        }
         History history = histories
                 .computeIfAbsent(task.service(), _ -> new TreeMap<>())
                 .computeIfAbsent(place.slot(), _ -> new History());
@@ -86,14 +82,25 @@ public final class StartWatch {
                     .isPresent();
         }
         Duration unchanged = Duration.between(history.changedAt, now);
-        Duration monitor = Collections.min(List.of(spec.update().monitor(), maxMonitor));
+        Duration monitor = Collections.min(List.of(spec.update().monitor(), Thresholds.MAX_WATCH));
         history.passedMonitor |= verdict instanceof ServiceVerdict.Up && unchanged.compareTo(monitor) >= 0;
         return switch (verdict) {
             case ServiceVerdict.Idle _ -> new Done();
             case ServiceVerdict.Up _, ServiceVerdict.Starting _ -> history.passedMonitor ? new Done() : new Waiting();
-            case ServiceVerdict.Blocked _ -> unchanged.compareTo(BLOCKED_GRACE) >= 0 ? new Failed(task) : new Waiting();
+            case ServiceVerdict.Blocked _ ->
+                unchanged.compareTo(Thresholds.BLOCKED_GRACE) >= 0 ? new Failed(task) : new Waiting();
             case ServiceVerdict.CrashLooping(int restarts, var lastExit) ->
-                restarts >= MAX_RESTARTS ? new Failed(lastExit.orElse(task)) : new Waiting();
+                restarts >= Thresholds.LASTING_CRASH_LOOP ? new Failed(lastExit.orElse(task)) : new Waiting();
         };
+    }
+
+    /** The command may have removed the cause of earlier crashes. A task that has outlived the last one is monitored like any other. */
+    private boolean mayCrashAgain(ServiceSpec spec, ServiceVerdict.CrashLooping loop, Task task, Instant now) {
+        return SlotHealth.isKeptRunning(spec)
+                && loop.lastExit()
+                        .filter(exit -> exit.status().at().isAfter(start))
+                        .filter(exit -> !now.isAfter(
+                                task.status().runningSince().orElse(now).plus(SlotHealth.lifetime(exit))))
+                        .isPresent();
     }
 }

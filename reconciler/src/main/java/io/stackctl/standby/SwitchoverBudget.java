@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ServiceId;
-import io.stackctl.rollout.MoveBudget;
+import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Mode;
@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Applies the {@link MoveBudget} to services whose replicas have separate volumes, and so switch over one by one. */
+/** Applies the {@link ReplacementBudget} to services whose replicas have separate volumes, and so switch over one by one. */
 final class SwitchoverBudget {
     private final ClusterState state;
     private final Instant now;
@@ -40,11 +40,12 @@ final class SwitchoverBudget {
 
     private int remaining(GroupMember member) {
         return remaining.computeIfAbsent(member.key().service(), service -> {
-            var budget = MoveBudget.of(member.spec(), Place.all(state.tasks().of(service)), this::isLost, now);
+            var budget = ReplacementBudget.ofMoves(
+                    member.spec(), Place.all(state.tasks().of(service)), this::isLost, now);
             long arriving = budget.slots().stream()
                     .filter(slot -> hasJustSwitched(member, slot))
                     .count();
-            return Math.min(budget.freeSlots(_ -> true), budget.servingSlots()) - (int) arriving;
+            return Math.min(budget.freeSlots(_ -> true), budget.movable()) - (int) arriving;
         });
     }
 

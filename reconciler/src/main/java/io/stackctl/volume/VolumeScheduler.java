@@ -234,8 +234,8 @@ public final class VolumeScheduler {
             }
             var transfer = volume.transfer();
             if (transfer.isPresent() && mayUse(transfer.get()::involves, slot, allowed)) {
-                return Optional.of(
-                        new WaitReason.Volume(VolumeReasons.transferInProgress(state, mount.name(), transfer.get())));
+                return Optional.of(new WaitReason.Volume(
+                        VolumeReasons.transferInProgress(state, mount.name(), transfer.get()), true));
             }
         }
         return Optional.empty();

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import io.stackctl.plan.Specs;
+import io.stackctl.rollout.Retry;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +38,7 @@ class RetryTest {
     void theConditionDecidesWhetherThereIsAnotherAttempt(
             Restart.Condition condition, boolean job, Phase end, boolean again) {
         var ended = Tasks.ended(end, Tasks.START, Optional.empty(), Attempts.NONE);
-        assertThat(Retry.of(new Restart(condition, DELAY, 0, Duration.ZERO), job, ended)
+        assertThat(retry(new Restart(condition, DELAY, 0, Duration.ZERO), job, ended)
                         .isPresent())
                 .isEqualTo(again);
     }
@@ -42,7 +47,7 @@ class RetryTest {
     @MethodSource
     void attemptsAreLimited(Restart policy, Attempts before, boolean again) {
         var ended = Tasks.ended(Phase.FAILED, Tasks.START, Optional.empty(), before);
-        assertThat(Retry.of(policy, false, ended).isPresent()).isEqualTo(again);
+        assertThat(retry(policy, false, ended).isPresent()).isEqualTo(again);
     }
 
     static Stream<Arguments> attemptsAreLimited() {
@@ -78,7 +83,7 @@ class RetryTest {
     void tenGoodMinutesEndTheRow() {
         var attempts = new Attempts(9, 9, 0, List.of());
         var ran = Optional.of(Tasks.START.minus(Limits.RESTARTS_FORGIVEN_AFTER));
-        var retry = Retry.of(policy(), false, Tasks.ended(Phase.FAILED, Tasks.START, ran, attempts))
+        var retry = retry(policy(), false, Tasks.ended(Phase.FAILED, Tasks.START, ran, attempts))
                 .orElseThrow();
         assertThat(retry.attempts().consecutive()).isEqualTo(1);
         assertThat(retry.attempts().total()).isEqualTo(10);
@@ -91,12 +96,20 @@ class RetryTest {
                 .limit(Limits.RECENT_RESTARTS)
                 .toList();
         var attempts = new Attempts(500, 500, 0, many);
-        var retry = Retry.of(policy(), false, Tasks.ended(Phase.FAILED, Tasks.START, Optional.empty(), attempts))
+        var retry = retry(policy(), false, Tasks.ended(Phase.FAILED, Tasks.START, Optional.empty(), attempts))
                 .orElseThrow();
         assertThat(retry.attempts().recent()).hasSize(Limits.RECENT_RESTARTS).endsWith(Tasks.START);
     }
 
     private static Restart policy() {
         return new Restart(Restart.Condition.ANY, DELAY, 0, Duration.ZERO);
+    }
+
+    private static Optional<Retry> retry(Restart policy, boolean job, Task ended) {
+        Mode mode = job ? new Mode.ReplicatedJob(1, 1) : new Mode.Replicated(1);
+        return Retry.of(
+                Specs.service("web").withRestart(policy).withMode(mode),
+                Place.all(List.of(ended)).getFirst(),
+                ended);
     }
 }

@@ -77,6 +77,35 @@ class DeployGuaranteesTest {
         assertThat(history).containsPattern("(?m)^3 .*settled").containsPattern("(?m)^2 .*failed");
     }
 
+    @Test
+    void aHealthyReplacementThatDoesNotListenIsRolledBackUnlessItsPortIsRemoved() throws Exception {
+        String file = """
+            services:
+              web:
+                image: %s
+                init: true
+                command: httpd -f -p %s
+                ports: [%s]
+                healthcheck: {test: ["CMD", "/bin/sh", "-c", "true"], interval: 500ms}
+                x-drain: 0s
+                x-progress-deadline: %s
+                deploy:
+                  resources: {limits: {cpus: "9999"}}
+                  update_config: {order: start-first, failure_action: rollback, monitor: 1s}
+            """;
+        String port = "{target: 8080, mode: host}";
+        deployed("deaf", file.formatted(TestImages.BOX, "8080", port, "1m"), "");
+        var before = containers("deaf");
+
+        var ended = deploy("deaf", file.formatted(TestImages.BOX, "127.0.0.1:8080", port, "10s"), "");
+
+        assertThat(ended.code()).as(ended.all()).isEqualTo(3);
+        assertThat(ended.errors()).contains("not listening on port 8080");
+        Await.until("only the old task runs", LIMIT, () -> running("deaf").size() == 1);
+        assertThat(containers("deaf")).isEqualTo(before);
+        deployed("deaf", file.formatted(TestImages.BOX, "127.0.0.1:8080", "", "1m"), "");
+    }
+
     private static String fiveServices(String image, String probe) {
         var services = new StringBuilder("services:\n");
         for (int i = 1; i <= 5; i++) {

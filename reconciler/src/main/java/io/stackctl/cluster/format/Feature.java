@@ -56,7 +56,8 @@ public enum Feature {
     /** Includes the final copy from a node whose engine is down. */
     HOST_SHUTDOWNS(11),
     /** A node pulls the images of a service before it has a task of it. */
-    IMAGE_PREFETCH(11);
+    IMAGE_PREFETCH(11),
+    LISTENING_PORTS(11);
 
     private final int format;
 

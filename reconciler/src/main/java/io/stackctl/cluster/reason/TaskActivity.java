@@ -1,7 +1,7 @@
 package io.stackctl.cluster.reason;
 
 /** What a task is doing within its phase. The text is the status message that users see. */
-public record TaskActivity(Kind kind, String text) {
+public record TaskActivity(Kind kind, String text, ListeningPorts ports) {
     public static final TaskActivity PROCESS_STARTED = new TaskActivity(Kind.PROCESS_STARTED, "starting");
 
     /** What the activity means for decisions. */
@@ -14,6 +14,19 @@ public record TaskActivity(Kind kind, String text) {
         WAITING,
         /** The container runs and its {@code post_start} hooks have finished. It need not be healthy yet. */
         PROCESS_STARTED
+    }
+
+    public TaskActivity(Kind kind, String text) {
+        this(kind, text, ListeningPorts.UNKNOWN);
+    }
+
+    public TaskActivity with(ListeningPorts observed) {
+        return new TaskActivity(kind, text, observed);
+    }
+
+    /** Keeps the earlier observation of the ports, unless this activity has its own. */
+    public TaskActivity following(TaskActivity earlier) {
+        return ports.isKnown() || !earlier.ports.isKnown() ? this : with(earlier.ports);
     }
 
     public static TaskActivity routine(String text) {

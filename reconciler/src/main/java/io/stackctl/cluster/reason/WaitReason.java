@@ -15,7 +15,12 @@ public sealed interface WaitReason {
     record Network(String explanation) implements WaitReason {}
 
     /** The data of a node-local volume is not available on a node that can run the task. */
-    record Volume(String explanation) implements WaitReason {}
+    record Volume(String explanation, boolean inProgress) implements WaitReason {
+        /** For a wait that no transfer is about to end. */
+        public Volume(String explanation) {
+            this(explanation, false);
+        }
+    }
 
     /** A node-local volume is being restored from a backup. */
     record Restore(String volume, String explanation) implements WaitReason {}
@@ -46,7 +51,7 @@ public sealed interface WaitReason {
             case RestartDelay _ -> "waiting for the restart delay";
             case Unschedulable(var explanation) -> explanation;
             case Network(var explanation) -> explanation;
-            case Volume(var explanation) -> "waiting for its data: " + explanation;
+            case Volume(var explanation, var _) -> "waiting for its data: " + explanation;
             case Restore(var _, var explanation) -> new Volume(explanation).text();
             case Dependency(var service, var condition) -> "depends_on " + service + ": " + composeName(condition);
             case Storage(var storage, var writer) ->

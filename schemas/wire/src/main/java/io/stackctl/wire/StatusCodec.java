@@ -2,6 +2,7 @@ package io.stackctl.wire;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.wire.proto.HostPortMessage;
@@ -27,6 +28,8 @@ public final class StatusCodec {
                 .setPhase(PHASE.toMessage(status.phase()))
                 .setAt(Scalars.toMessage(status.at()))
                 .setMessage(status.message())
+                .addAllOpenPorts(status.activity().ports().open())
+                .addAllClosedPorts(status.activity().ports().closed())
                 .setActivity(ACTIVITY.toMessage(status.activity().kind()));
         status.storedError().ifPresent(error -> TaskReasonCodec.write(error, message));
         if (status.typedWarnings().stream().anyMatch(warning -> warning.kind() != TaskWarning.Kind.UNTYPED)) {
@@ -54,7 +57,7 @@ public final class StatusCodec {
         return new Status(
                 PHASE.fromMessage(message.getPhase()),
                 Scalars.fromMessage(message.getAt()),
-                new TaskActivity(ACTIVITY.fromMessage(message.getActivity()), message.getMessage()),
+                new TaskActivity(ACTIVITY.fromMessage(message.getActivity()), message.getMessage(), ports(message)),
                 Decoding.when(message.hasError(), message, TaskReasonCodec::readError),
                 Decoding.when(message.hasExitCode(), message.getExitCode()),
                 Decoding.when(message.hasContainer(), message.getContainer()),
@@ -63,6 +66,12 @@ public final class StatusCodec {
                 message.getHalted(),
                 warnings(message),
                 Pairs.fromMessages(message.getAnonymousVolumesList()));
+    }
+
+    private static ListeningPorts ports(StatusMessage message) {
+        return message.getOpenPortsCount() + message.getClosedPortsCount() == 0
+                ? ListeningPorts.UNKNOWN
+                : new ListeningPorts(message.getOpenPortsList(), message.getClosedPortsList());
     }
 
     private static List<TaskWarning> warnings(StatusMessage message) throws DecodeException {

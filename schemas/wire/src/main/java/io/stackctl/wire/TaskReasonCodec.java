@@ -21,7 +21,8 @@ final class TaskReasonCodec {
             case WaitReason.RestartDelay _ -> message.setRestartDelay(true);
             case WaitReason.Unschedulable(var explanation) -> message.setUnschedulable(explanation);
             case WaitReason.Network(var explanation) -> message.setNetwork(explanation);
-            case WaitReason.Volume(var explanation) -> message.setVolume(explanation);
+            case WaitReason.Volume(var explanation, boolean inProgress) ->
+                message.setVolume(explanation).setVolumeInProgress(inProgress);
             case WaitReason.Restore(var volume, var explanation) ->
                 message.setRestore(
                         WaitReasonMessage.Restore.newBuilder().setVolume(volume).setExplanation(explanation));
@@ -50,7 +51,7 @@ final class TaskReasonCodec {
             case RESTART_DELAY -> new WaitReason.RestartDelay();
             case UNSCHEDULABLE -> new WaitReason.Unschedulable(message.getUnschedulable());
             case NETWORK -> new WaitReason.Network(message.getNetwork());
-            case VOLUME -> new WaitReason.Volume(message.getVolume());
+            case VOLUME -> new WaitReason.Volume(message.getVolume(), message.getVolumeInProgress());
             case RESTORE ->
                 new WaitReason.Restore(
                         message.getRestore().getVolume(), message.getRestore().getExplanation());

@@ -11,8 +11,8 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.problem.TaskFailureCause;
-import io.stackctl.rollout.MoveBudget;
 import io.stackctl.rollout.ProgressDeadline;
+import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
@@ -101,7 +101,7 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         Predicate<NodeId> lost = id -> status.nodes().stream()
                 .noneMatch(node -> node.id().equals(id) && node.status().state() != Node.State.DOWN);
         return drained.flatMap(
-                node -> MoveBudget.holdingBack(service.spec(), Place.all(service.tasks()), lost, status.at())
+                node -> ReplacementBudget.holdingBack(service.spec(), Place.all(service.tasks()), lost, status.at())
                         .map(cause -> "the drain of " + node.description().hostname()
                                 + " is held until its failing task is up: " + TaskFailureCause.whyNotUp(cause)));
     }

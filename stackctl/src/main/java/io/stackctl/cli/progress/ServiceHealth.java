@@ -11,8 +11,6 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.problem.ProblemLimits;
-import io.stackctl.rollout.CrashThresholds;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
@@ -34,9 +32,6 @@ import java.util.function.Predicate;
  */
 public record ServiceHealth(
         Level level, State state, String reason, Optional<Task> failedTask, Optional<Instant> since) {
-
-    /** Without a recovery period, a service would look healthy between two crashes. */
-    private static final CrashThresholds THRESHOLDS = new CrashThresholds(2, ProblemLimits.RECOVERY_PERIOD);
 
     /** The most urgent level comes first. */
     public enum Level {
@@ -307,7 +302,9 @@ public record ServiceHealth(
             Task current = slot.task().get();
             boolean restarting =
                     slot.stage() == SlotView.Stage.DONE ? isCrashLooping(current) : SlotHealth.restarts(current) > 0;
-            return restarting ? lastEndedTaskInSlot(current) : Optional.empty();
+            return restarting
+                    ? lastEndedTaskInSlot(current).or(() -> slot.task().filter(this::isCrashLooping))
+                    : Optional.empty();
         }
 
         /**
@@ -342,7 +339,7 @@ public record ServiceHealth(
             List<Task> history = service.tasks().stream()
                     .filter(other -> other.slot().equals(task.slot()))
                     .toList();
-            return ServiceVerdict.ofSlot(service.spec(), Place.all(history).getFirst(), now, THRESHOLDS)
+            return ServiceVerdict.ofSlot(service.spec(), Place.all(history).getFirst(), now)
                     instanceof ServiceVerdict.CrashLooping;
         }
 
@@ -393,6 +390,10 @@ public record ServiceHealth(
 
         private ServiceHealth healthWhileStarting() {
             String reason = waitReason();
+            if (reason.isEmpty() && service.verdict(nodes, now) instanceof ServiceVerdict.Blocked(var task)) {
+                return withoutTask(outageLevel(), State.CANNOT_START, describeCause(task))
+                        .withSince(task.status().at());
+            }
             if (reason.isEmpty()) {
                 return withoutTask(Level.BUSY, State.STARTING, "");
             }
@@ -465,8 +466,12 @@ public record ServiceHealth(
             return service.tasks().stream().filter(filter).max(Comparator.comparing(Task::creationOrder));
         }
 
+        /** A live task stands in for failures that the history has dropped. */
         private String failure(Task task) {
-            return label(task) + ": " + TaskDescriptions.failure(task);
+            return label(task) + ": "
+                    + (task.alive()
+                            ? "failed " + SlotHealth.restarts(task) + " times in a row"
+                            : TaskDescriptions.failure(task));
         }
 
         private String label(Task task) {

@@ -3,7 +3,6 @@ package io.stackctl.cli.progress;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Progress;
-import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.release.Release;
@@ -31,6 +30,9 @@ public sealed interface Verdict {
 
     /** The deploy failed and the stack stays as it is. */
     record Failed(String reason, List<String> failedTasks) implements Verdict {}
+
+    /** Nothing is left to roll out, but a service does not work. That causes no rollback. */
+    record Degraded(String reason, List<String> failedTasks) implements Verdict {}
 
     /** A newer deploy replaced this deploy. */
     record Superseded(long newerRevision) implements Verdict {}
@@ -68,7 +70,10 @@ public sealed interface Verdict {
         }
         if (held && !failedBeforeRollout(status, expected)) {
             return HeldUpdates.onlyCanaries(services)
-                    ? new Canary(HeldUpdates.describePaused(services))
+                    ? brokenService(status, expected)
+                            .orElseGet(() -> isUp(services, status)
+                                    ? new Canary(HeldUpdates.describePaused(services))
+                                    : new InProgress())
                     : new InProgress();
         }
         Failed failure = rolloutFailures(status);
@@ -125,18 +130,42 @@ public sealed interface Verdict {
             return verdict;
         }
         for (ServiceState service : status.services()) {
-            if (expected.changes(service.name())
-                    && service.verdict(status.nodes(), status.at()) instanceof ServiceVerdict.CrashLooping loop) {
-                Task crash = loop.lastExit().orElseThrow();
-                return new Failed(
-                        "service " + service.shortName() + " is crash-looping: " + TaskDescriptions.cause(crash),
-                        List.of(crash.id().value()));
-            }
+
             if (expected.onlyRestarts(service.name()) && hasUnrecoveredSlot(status, service)) {
                 return new Failed("service " + service.shortName() + " did not recover with a new attempt", List.of());
             }
         }
-        return verdict;
+        return brokenService(status, expected).orElse(verdict);
+    }
+
+    /** Names the first service that does not work, and for which waiting is pointless. */
+    static Optional<Verdict> brokenService(StackStatus status, Expectation expected) {
+        for (ServiceState service : status.services()) {
+            ServiceVerdict verdict = service.verdict(status.nodes(), status.at());
+            if (!isAwaited(service) || isPruned(service, expected) || !verdict.isBroken(status.at())) {
+                continue;
+            }
+            String subject = "service " + service.shortName()
+                    + (expected.changes(service.name()) ? "" : ", which was not changed,");
+            if (verdict instanceof ServiceVerdict.CrashLooping(var _, var crash)) {
+                return Optional.of(new Degraded(
+                        subject + " is crash-looping"
+                                + crash.map(task -> ": " + TaskDescriptions.cause(task))
+                                        .orElse(""),
+                        crash.stream().map(task -> task.id().value()).toList()));
+            }
+            String reason =
+                    ServiceHealth.of(service, status.nodes(), status.at()).reason();
+            return Optional.of(
+                    new Degraded(subject + " is not up" + (reason.isEmpty() ? "" : ": " + reason), List.of()));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isAwaited(ServiceState service) {
+        return !service.service().removing()
+                && !service.service().preDeploy()
+                && service.spec().schedule().isEmpty();
     }
 
     /**
@@ -146,9 +175,7 @@ public sealed interface Verdict {
     private static Verdict settled(StackStatus status) {
         Optional<String> failed = Optional.empty();
         for (ServiceState service : status.services()) {
-            if (service.service().removing()
-                    || service.service().preDeploy()
-                    || service.spec().schedule().isPresent()) {
+            if (!isAwaited(service)) {
                 continue;
             }
             for (SlotView slot : SlotView.of(status, service)) {
@@ -164,7 +191,15 @@ public sealed interface Verdict {
                 }
             }
         }
-        return failed.<Verdict>map(reason -> new Failed(reason, List.of())).orElseGet(Converged::new);
+        return failed.<Verdict>map(reason -> new Failed(reason, List.of()))
+                .orElseGet(() -> isUp(status.services(), status) ? new Converged() : new InProgress());
+    }
+
+    private static boolean isUp(List<ServiceState> services, StackStatus status) {
+        return services.stream()
+                .filter(Verdict::isAwaited)
+                .allMatch(
+                        service -> service.verdict(status.nodes(), status.at()).isUpOrIdle());
     }
 
     /** A retry settles when its replicas have recovered, or when it gives up on them. */

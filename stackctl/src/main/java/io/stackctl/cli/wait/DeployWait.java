@@ -32,6 +32,7 @@ import io.stackctl.view.StackPhase;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,6 +44,8 @@ import java.util.stream.Stream;
 public final class DeployWait {
     /** How long nothing may happen before the wait is explained. */
     private static final Duration STALL_NOTICE_DELAY = Duration.ofSeconds(15);
+
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final CommandContext context;
     private final ClusterClient client;
@@ -107,16 +110,19 @@ public final class DeployWait {
                 stallNotice = Deadline.after(Optional.empty());
                 explainWait().forEach(this::printMessage);
             }
-            Optional<StackStatus> status = feed.next(deadline.atMost(printer.interval()));
-            if (status.isEmpty()) {
-                printer.tick(context.clock().instant(), deadline.remainingIfLimited());
-                continue;
-            }
-            Optional<ExitCode> exitCode = onStatus(status.get());
+            Optional<StackStatus> status =
+                    feed.next(deadline.atMost(Collections.min(List.of(printer.interval(), RECHECK_INTERVAL))));
+            Optional<ExitCode> exitCode = status.isPresent() ? onStatus(status.get()) : onSilence();
             if (exitCode.isPresent()) {
                 return exitCode.get();
             }
         }
+    }
+
+    /** Time alone can show that a blocked task stays blocked. */
+    private Optional<ExitCode> onSilence() throws InterruptedException {
+        printer.tick(context.clock().instant(), deadline.remainingIfLimited());
+        return last.isPresent() ? conclude(last.get().after(sinceLastStatus.elapsed())) : Optional.empty();
     }
 
     /**
@@ -175,6 +181,10 @@ public final class DeployWait {
         if (takeover.isPresent()) {
             return finish(ExitCode.CONFLICT, takeover.get());
         }
+        return conclude(status);
+    }
+
+    private Optional<ExitCode> conclude(StackStatus status) throws InterruptedException {
         return switch (Verdict.of(status, expected)) {
             case Verdict.InProgress _ -> Optional.empty();
             case Verdict.Converged _ -> Optional.of(finishConverged());
@@ -183,6 +193,8 @@ public final class DeployWait {
                 finishFailed(ExitCode.ROLLED_BACK, " failed and was rolled back: ", reason, failedTasks, status);
             case Verdict.Failed(var reason, var failedTasks) ->
                 finishFailed(ExitCode.FAILED, " failed and was not rolled back: ", reason, failedTasks, status);
+            case Verdict.Degraded(var reason, var failedTasks) ->
+                finishFailed(ExitCode.FAILED, " has finished, but ", reason, failedTasks, status);
             case Verdict.Superseded(long newerRevision) ->
                 finish(ExitCode.CONFLICT, awaited.supersededMessage(newerRevision));
             case Verdict.Removed _ -> finish(ExitCode.CONFLICT, awaited.removedMessage());

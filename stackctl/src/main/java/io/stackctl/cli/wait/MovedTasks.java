@@ -12,18 +12,17 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.problem.TaskFailureCause;
-import io.stackctl.rollout.CrashThresholds;
-import io.stackctl.rollout.MoveBudget;
+import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.StartWatch;
+import io.stackctl.rollout.Thresholds;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.wire.retry.Deadline;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -36,8 +35,6 @@ import java.util.function.Predicate;
 
 /** Follows the slots that a drain or a rebalance moves: whether the moves are held back, and whether the new tasks stay up. */
 public final class MovedTasks {
-    /** Caps {@code update_config.monitor}, so that a long period does not use up the command's timeout. */
-    private static final Duration MAX_MONITOR = Duration.ofMinutes(5);
 
     private final CommandContext context;
     private final Predicate<Task> mustLeave;
@@ -58,7 +55,7 @@ public final class MovedTasks {
                 .map(task -> task.status().at())
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.MIN);
-        this.watch = new StartWatch(lastReport, MAX_MONITOR);
+        this.watch = new StartWatch(lastReport);
         before.services().forEach(service -> include(service, mustLeave));
     }
 
@@ -156,7 +153,7 @@ public final class MovedTasks {
         }
         Predicate<NodeId> lost = id -> nodes.stream()
                 .noneMatch(node -> node.id().equals(id) && node.status().state() != Node.State.DOWN);
-        return MoveBudget.holdingBack(service.spec(), places, lost, now());
+        return ReplacementBudget.holdingBack(service.spec(), places, lost, now());
     }
 
     /** A task that stays with its data has another remedy. */
@@ -170,14 +167,12 @@ public final class MovedTasks {
         if (!place.slot().equals(cause.slot())) {
             return false;
         }
-        return switch (ServiceVerdict.ofSlot(spec, place, now(), CrashThresholds.COMMAND)) {
-            case ServiceVerdict.CrashLooping loop -> loop.restarts() >= StartWatch.MAX_RESTARTS;
-            case ServiceVerdict.Blocked(var task) -> !task.occupiesSlot();
-            // A first attempt holds moves back only once it is overdue.
-            case ServiceVerdict.Starting _ -> cause.alive() && SlotHealth.restarts(cause) == 0;
+        return switch (ServiceVerdict.ofSlot(spec, place, now())) {
+            case ServiceVerdict.CrashLooping loop -> loop.restarts() >= Thresholds.LASTING_CRASH_LOOP;
+            case ServiceVerdict.Blocked(var task) -> !task.occupiesSlot() || task.equals(cause);
             // The old task still serves, and its replacement has used up its restarts.
             case ServiceVerdict.Up _ -> cause.equals(place.newest()) && !cause.occupiesSlot();
-            case ServiceVerdict.Idle _ -> false;
+            case ServiceVerdict.Starting _, ServiceVerdict.Idle _ -> false;
         };
     }
 

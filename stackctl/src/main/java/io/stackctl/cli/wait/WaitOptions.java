@@ -2,7 +2,6 @@ package io.stackctl.cli.wait;
 
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.framework.CommandContext;
-import io.stackctl.cli.framework.Limits;
 import io.stackctl.cli.framework.ProgressChoice;
 import io.stackctl.cli.framework.TerminalWidth;
 import io.stackctl.cli.progress.ProgressPrinter;
@@ -12,10 +11,14 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TimeZone;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options that control how a command waits for the cluster to converge. */
 public final class WaitOptions {
+    /** Covers the default progress deadline, and the rollback that may follow it. */
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(20);
+
     @Option(
             names = {"-d", "--detach"},
             description = "Exit immediately instead of waiting for the cluster to converge")
@@ -24,8 +27,8 @@ public final class WaitOptions {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "Maximum time to wait, such as 90s or 10m; 0 waits indefinitely (default: 10m)")
-    public Duration timeout = Limits.WAIT_TIMEOUT;
+            description = "Maximum time to wait, such as 90s or 10m; 0 waits indefinitely (default: 20m)")
+    public @Nullable Duration timeout;
 
     @Option(
             names = "--progress",
@@ -45,7 +48,12 @@ public final class WaitOptions {
 
     /** Returns the timeout, or empty to wait indefinitely. */
     public Optional<Duration> timeLimit() {
-        return timeout.isZero() ? Optional.empty() : Optional.of(timeout);
+        return timeout == null ? Optional.of(DEFAULT_TIMEOUT) : givenTimeLimit();
+    }
+
+    /** Empty without {@code --timeout}, and for an indefinite wait. */
+    public Optional<Duration> givenTimeLimit() {
+        return Optional.ofNullable(timeout).filter(limit -> !limit.isZero());
     }
 
     /** Whether the progress is drawn in place for a person. */

@@ -187,7 +187,7 @@ public final class Agent {
             }
             return;
         }
-        world.after(world.between(200, 2_500), () -> {
+        world.after(Images.startsSlowly(image(key)) ? Duration.ofSeconds(20) : world.between(200, 2_500), () -> {
             if (container.phase != Phase.STARTING || container.stopping || container.gone) {
                 return;
             }
@@ -206,11 +206,12 @@ public final class Agent {
         } else if (Images.crashes(image(key)) || world.chance(world.weather.failures())) {
             world.after(world.between(500, 20_000), () -> fail(key, container));
         } else if (Images.ends(image(key))
+                || Images.recycles(image(key))
                 || spec(key)
                         .filter(spec ->
                                 spec.mode().job() || spec.container().labels().containsKey(EXITS))
                         .isPresent()) {
-            world.after(world.between(500, 5_000), () -> {
+            world.after(Images.recycles(image(key)) ? world.between(7_000, 9_000) : world.between(500, 5_000), () -> {
                 if (container.phase == Phase.RUNNING && !container.stopping && !engine.hides(container)) {
                     if (!Images.good(image(key))) {
                         world.coverage.hit(Fault.TASK_ENDED_EARLY);
@@ -381,6 +382,10 @@ public final class Agent {
                 become(key, container, Phase.ORPHANED);
             }
         });
+    }
+
+    public void crashAll() {
+        containers.forEach(this::fail);
     }
 
     void interruptAll() {

@@ -61,6 +61,15 @@ public final class Images {
         return image.startsWith("late");
     }
 
+    static boolean startsSlowly(String image) {
+        return image.startsWith("slow");
+    }
+
+    /** Whether every container exits successfully, after more than any monitor period of an edited service. */
+    static boolean recycles(String image) {
+        return image.startsWith("worker");
+    }
+
     static boolean hangs(String image) {
         return image.startsWith("hanging");
     }

@@ -17,12 +17,14 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskAddress;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.StageTrace;
 import io.stackctl.reconcile.Tick;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Pace;
 import io.stackctl.spec.Restart;
+import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -147,6 +149,30 @@ public enum PlantedBug {
                     spec, AlteredRecords.oneMore(spec.update()), AlteredRecords.oneMore(spec.rollback()), spec.pace());
         }
     },
+    /** Replacements continue whatever their failures. */
+    FAILURES_IGNORED {
+        @Override
+        ServiceSpec seen(ServiceSpec spec) {
+            return AlteredRecords.with(
+                    spec, spec.update().with(Rollout.OnFailure.CONTINUE), spec.rollback(), spec.pace());
+        }
+    },
+
+    /** A rollout waits for a slot without a node until its progress deadline. */
+    UNPLACED_SLOT_AWAITED {
+        @Override
+        Task seen(ClusterState state, Task task) {
+            return task.waitsFor(WaitReason.Unschedulable.class)
+                    ? AlteredRecords.with(
+                            task,
+                            task.version(),
+                            task.creationOrder(),
+                            task.notBefore(),
+                            new Attempts(1, 1, 0, List.of()))
+                    : task;
+        }
+    },
+
     /** Rebalancing moves all tasks at once. */
     BALANCE_WITHOUT_STEPS {
         @Override

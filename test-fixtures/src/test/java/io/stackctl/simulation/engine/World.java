@@ -88,9 +88,13 @@ public final class World {
      * slower.
      */
     public World(long seed, Coverage coverage, List<Invariant> invariants, boolean traced) {
+        this(seed, coverage, invariants, traced, Optional.empty());
+    }
+
+    public World(long seed, Coverage coverage, List<Invariant> invariants, boolean traced, Optional<PlantedBug> bug) {
         random = new SplittableRandom(seed);
         this.coverage = coverage;
-        this.bug = Optional.empty();
+        this.bug = bug;
         this.invariants = invariants;
         leader = new Leader(this, bug, traced, Limits.TASKS_PER_TICK);
         leader.traced = traced;

@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.simulation.engine.World;
@@ -21,6 +22,9 @@ public final class ReplacementsKeepAvailability implements Invariant {
     /** The replacement in each slot that has not served since its task was stopped. */
     private final Map<Slot, Task> gaps = new TreeMap<>();
 
+    /** The last replacement in each slot, even if it has served. */
+    private final Map<Slot, Task> replacements = new TreeMap<>();
+
     private final Set<Slot> hasServed = new TreeSet<>();
 
     public ReplacementsKeepAvailability(ServiceHistory history) {
@@ -31,6 +35,7 @@ public final class ReplacementsKeepAvailability implements Invariant {
     public void committed(World world, List<Change> changes) {
         List<Task> stopped = history.stopped();
         stopped.forEach(old -> history.successor(old).ifPresent(next -> gaps.put(old.slot(), next)));
+        replacements.putAll(gaps);
         for (Task task : history.tasks()) {
             if (ServiceHistory.serves(task)) {
                 gaps.remove(task.slot());
@@ -43,6 +48,7 @@ public final class ReplacementsKeepAvailability implements Invariant {
                 world.coverage.count("stop checked");
                 checkParallelism(world, next);
                 checkFailures(next);
+                checkRatio(next);
             }
         }
         checkGlobalMove(world, stopped);
@@ -51,7 +57,10 @@ public final class ReplacementsKeepAvailability implements Invariant {
     private void checkParallelism(World world, Task next) {
         long starting = gaps.values().stream()
                 .flatMap(task -> world.state.tasks().get(task.key()).stream())
-                .filter(task -> ServiceHistory.isWanted(task) && task.node().isPresent() && !isOverdue(world, task))
+                .filter(task -> ServiceHistory.isWanted(task)
+                        && task.node().isPresent()
+                        && !isOverdue(world, task)
+                        && !history.isLost(task))
                 .filter(task -> history.successor(task)
                         .map(newer -> newer.node().isPresent())
                         .orElse(true))
@@ -90,6 +99,41 @@ public final class ReplacementsKeepAvailability implements Invariant {
                     other.slot().suffix(),
                     history);
         }
+    }
+
+    /** Also counts the replacements that crashed after they had served. */
+    private void checkRatio(Task next) {
+        long failing = replacements.values().stream()
+                .filter(other -> !other.slot().equals(next.slot())
+                        && other.version().equals(next.version())
+                        && isDownAfterCrash(other))
+                .count();
+        long slots = Math.max(
+                history.tasks().stream().map(Task::slot).distinct().count(),
+                history.service().progress() instanceof Progress.Rolling rolling ? rolling.slots() : 0);
+        boolean wasLast = history.tasks().stream().noneMatch(ServiceHistory::serves);
+        Violation.unless(
+                failing == 0
+                        || !history.alwaysSince(
+                                next.createdAt(),
+                                policy -> policy.onFailure() != Rollout.OnFailure.CONTINUE
+                                        && (wasLast || failing > policy.maxFailureRatio() * slots)),
+                "slot %s is stopped while %s replacements are down after a crash %s",
+                next.slot().suffix(),
+                failing,
+                history);
+    }
+
+    private boolean isDownAfterCrash(Task replacement) {
+        return history.tasks(replacement.slot())
+                .filter(task -> task.phase() == Phase.FAILED
+                        || task.status().runningSince().isPresent())
+                .reduce((_, newer) -> newer)
+                .filter(last -> last.phase() == Phase.FAILED
+                        && last.desired() != Desired.REMOVE
+                        && last.version().equals(replacement.version()))
+                .filter(last -> last.status().at().isBefore(last.createdAt().plusSeconds(600)))
+                .isPresent();
     }
 
     /** A global service moves by losing its slots on some active nodes and gaining slots on others. */

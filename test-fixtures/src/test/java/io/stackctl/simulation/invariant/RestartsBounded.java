@@ -2,12 +2,10 @@ package io.stackctl.simulation.invariant;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Desired;
-import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.simulation.engine.World;
-import io.stackctl.spec.Restart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -17,9 +15,9 @@ import java.util.Optional;
 
 /** Counts restarts independently: they stay within the policy's limit, and consecutive restarts back off. */
 final class RestartsBounded implements Invariant {
-    private record Row(int total, int inARow) {}
+    private record Row(int total, int inARow, Duration lastRun) {}
 
-    private static final Row NONE = new Row(0, 0);
+    private static final Row NONE = new Row(0, 0, Duration.ZERO);
 
     private final Map<TaskId, Row> rows = new HashMap<>();
 
@@ -46,27 +44,31 @@ final class RestartsBounded implements Invariant {
         }
     }
 
-    /** A reboot causes no backoff, so a run of failures may end with a task that came up and was then interrupted by its host. */
+    /** A run of failures may end with a task that ran for the monitor period, and was then moved or interrupted. */
     private static Row carriedOver(ClusterState state, Row row, Task old, Task next) {
-        boolean hostStays = old.node()
-                .flatMap(state.nodes()::get)
-                .filter(node -> node.status().state() == Node.State.READY && !node.hasAnnouncedShutdown())
+        boolean recovered = old.status()
+                .runningSince()
+                .filter(since -> !next.createdAt()
+                        .isBefore(since.plus(state.spec(old.spec()).update().monitor())))
                 .isPresent();
-        boolean interrupted = old.status().runningSince().isPresent() && (old.phase() == Phase.ORPHANED || !hostStays);
-        return interrupted && next.attempts().consecutive() == 0 ? new Row(row.total(), 0) : row;
+        return recovered && next.attempts().consecutive() == 0 ? new Row(row.total(), 0, Duration.ZERO) : row;
     }
 
     private static Row restarted(ClusterState state, Row before, Task ended, Task next) {
-        boolean ranWell = ended.status()
-                .runningSince()
-                .map(since -> Duration.between(since, ended.status().at()).toMinutes() >= 10)
-                .orElse(false);
-        var policy =
-                state.spec(state.services().get(ended.service()).orElseThrow()).restart();
-        boolean asPlanned = ended.phase() == Phase.COMPLETE
-                && policy.condition() == Restart.Condition.ANY
-                && policy.delay().toSeconds() >= 30;
-        var row = new Row(before.total() + 1, asPlanned ? 0 : ranWell ? 1 : before.inARow() + 1);
+        var spec = state.spec(state.services().get(ended.service()).orElseThrow());
+        var policy = spec.restart();
+        Duration run = Duration.between(
+                ended.status().runningSince().orElse(ended.status().at()),
+                ended.status().at());
+        Duration monitor = spec.update().monitor();
+        boolean recovered = run.toMinutes() >= 10
+                || run.compareTo(before.lastRun().multipliedBy(2).plus(monitor)) > 0;
+        boolean asPlanned =
+                ended.phase() == Phase.COMPLETE && (policy.delay().toSeconds() >= 30 || run.compareTo(monitor) > 0);
+        var row = new Row(
+                before.total() + 1,
+                asPlanned ? 0 : recovered ? 1 : before.inARow() + 1,
+                asPlanned || run.toMinutes() >= 10 ? Duration.ZERO : run);
         boolean counted = policy.maxAttempts() > 0 && policy.window().isZero();
         Violation.unless(
                 !counted || row.total() <= policy.maxAttempts(), "restart %s against %s: %s", row, policy, next);

@@ -2,6 +2,7 @@ package io.stackctl.simulation.invariant;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
@@ -96,15 +97,24 @@ public final class ServiceHistory implements Invariant {
                 && before.tasks().get(task.key()).filter(condition).isEmpty();
     }
 
-    /** The serving tasks that the last transaction began to stop. */
+    /** The serving tasks that the last transaction began to stop, unless their node was lost or their volume is being moved. */
     List<Task> stopped() {
         return tasks.stream()
                 .filter(task -> task.alive() && !serves(task))
+                .filter(task -> !isLost(task) && !isMovingData())
                 .filter(task -> before.tasks()
                         .get(task.key())
                         .filter(ServiceHistory::serves)
                         .isPresent())
                 .toList();
+    }
+
+    boolean isLost(Task task) {
+        return task.node().filter(node -> World.down(state, node)).isPresent();
+    }
+
+    boolean isMovingData() {
+        return state.volumes().values().anyMatch(LocalVolume::hasTransferOrRestore);
     }
 
     Optional<Task> successor(Task old) {

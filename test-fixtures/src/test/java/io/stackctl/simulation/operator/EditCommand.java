@@ -25,6 +25,14 @@ public record EditCommand(Verb verb, String target, String value) {
         REPAIR,
         /** Crashes the containers that run on a node. */
         CRASH,
+        REBOOT,
+        /** Disconnects a node for a number of seconds. */
+        LOSE,
+        /** Deploys with a canary of one task. */
+        CANARY,
+        PROMOTE,
+        /** Moves the service's volumes to a node. */
+        MOVE,
         ELECT,
         /** Waits for a number of seconds. */
         WAIT

@@ -3,6 +3,7 @@ package io.stackctl.simulation.operator;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.SpecBuilder;
@@ -11,20 +12,27 @@ import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.NetworkRequests;
 import io.stackctl.node.control.request.NodeRequests;
+import io.stackctl.node.control.request.OperateServices;
 import io.stackctl.node.control.request.RebalanceServices;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.ServiceOperations;
 import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.simulation.engine.Agent;
 import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.engine.FaultInjector;
+import io.stackctl.simulation.engine.PlantedBug;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.DeployOwnsItsTasks;
 import io.stackctl.simulation.invariant.Invariant;
 import io.stackctl.simulation.invariant.OneTaskPerSlot;
+import io.stackctl.simulation.invariant.OnlyFailuresCount;
 import io.stackctl.simulation.invariant.ReplacementsKeepAvailability;
 import io.stackctl.simulation.invariant.ServiceHistory;
 import io.stackctl.simulation.invariant.SettingsApplyAtOnce;
 import io.stackctl.simulation.invariant.SpecsExist;
 import io.stackctl.simulation.invariant.UnplacedSlotBlocksNothing;
+import io.stackctl.simulation.invariant.VerdictsAgree;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Namespace;
@@ -35,6 +43,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.Subnet;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.volume.VolumeOperations;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.proto.DeployRequest;
@@ -42,13 +51,12 @@ import io.stackctl.wire.proto.ResolveImageMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** Runs an {@link EditScript} through the real request handlers. No node is lost, so the rollout guarantees always apply. */
+/** Runs an {@link EditScript} through the real request handlers.  */
 public final class EditScenario {
     static final int NODES = 3;
     public static final String STACK = "a";
@@ -63,7 +71,7 @@ public final class EditScenario {
     private ServiceSpec accepted = file;
     private boolean project;
 
-    private EditScenario(long seed, Coverage coverage) {
+    private EditScenario(long seed, Coverage coverage, Optional<PlantedBug> bug) {
         var history = new ServiceHistory();
         deploys = new DeployOwnsItsTasks(history);
         List<Invariant> invariants = List.of(
@@ -72,15 +80,21 @@ public final class EditScenario {
                 deploys,
                 new SettingsApplyAtOnce(history),
                 new UnplacedSlotBlocksNothing(history),
+                new VerdictsAgree(),
+                new OnlyFailuresCount(history),
                 new OneTaskPerSlot(),
                 new SpecsExist());
-        world = new World(seed, coverage, invariants, false);
+        world = new World(seed, coverage, invariants, false, bug);
         handlers = new Handlers(world);
     }
 
     /** Throws a {@link Violation} if an invariant fails. */
     public static void run(long seed, List<EditCommand> script, Coverage coverage) {
-        var scenario = new EditScenario(seed, coverage);
+        run(seed, script, coverage, Optional.empty());
+    }
+
+    public static void run(long seed, List<EditCommand> script, Coverage coverage, Optional<PlantedBug> bug) {
+        var scenario = new EditScenario(seed, coverage, bug);
         scenario.begin();
         script.forEach(scenario::execute);
         scenario.world.settle(Duration.ofMinutes(2));
@@ -133,7 +147,14 @@ public final class EditScenario {
         switch (command.verb()) {
             case SET -> file = command.applyTo(file);
             case PROJECT -> project = true;
-            case DEPLOY -> deploy();
+            case DEPLOY -> deploy(0);
+            case CANARY -> deploy(1);
+            case PROMOTE ->
+                handlers.query(new OperateServices(handlers.id(), ServiceOperations.Operation.PROMOTE, List.of(STACK)));
+            case MOVE -> world.state.volumes().keys().findFirst().ifPresent(volume -> move(volume, new NodeId(target)));
+            case LOSE ->
+                FaultInjector.ofFaults(world, world.now.plusSeconds(Integer.parseInt(command.value())))
+                        .takeDown(List.copyOf(world.agents.keySet()).indexOf(new NodeId(target)));
             case UPDATE ->
                 world.service(SERVICE).ifPresent(live -> {
                     ServiceSpec edited = labeled(command.applyTo(world.state.spec(live)));
@@ -148,16 +169,40 @@ public final class EditScenario {
             case REBALANCE -> handlers.query(new RebalanceServices(handlers.id(), List.of(), false));
             case BREAK -> world.nodeBehaviors.put(new NodeId(target), command.value());
             case REPAIR -> world.nodeBehaviors.remove(new NodeId(target));
-            case CRASH ->
-                Objects.requireNonNull(world.agents.get(new NodeId(target))).reconnect(true);
+            case CRASH -> world.agents.get(new NodeId(target)).crashAll();
+            case REBOOT ->
+                Optional.of(world.agents.get(new NodeId(target)))
+                        .filter(Agent::up)
+                        .ifPresent(agent -> agent.reconnect(true));
             case ELECT -> world.leader.change();
             case WAIT -> world.settle(Duration.ofSeconds(Integer.parseInt(target)));
         }
         world.settle(Duration.ofMillis(500));
     }
 
+    private void move(String volume, NodeId to) {
+        String id = world.leader.newId();
+        NodeId from = world.state.volumes().get(volume).orElseThrow().nodes().stream()
+                .findFirst()
+                .orElse(to);
+        if (!apply(VolumeOperations.beginMove(world.state, volume, from, to, id, world.now))) {
+            return;
+        }
+        world.settle(Duration.ofSeconds(10));
+        boolean moved =
+                VolumeOperations.stopping(world.state, id).isEmpty() && apply(VolumeOperations.commit(world.state, id));
+        world.coverage.count(moved ? "volume moved" : "volume move expires");
+    }
+
+    private boolean apply(VolumeOperations.Outcome outcome) {
+        if (outcome instanceof VolumeOperations.Outcome.Accepted(var changes)) {
+            world.leader.request(changes.toArray(Change[]::new));
+        }
+        return outcome instanceof VolumeOperations.Outcome.Accepted;
+    }
+
     /** A refused edit is undone, so that it does not block the rest of the script. */
-    private void deploy() {
+    private void deploy(int canary) {
         List<ServiceSpec> services =
                 file.dependencies().isPresent() ? List.of(service("a_db", 1), labeled(file)) : List.of(labeled(file));
         var stack = new StackSpec(STACK, services, List.of(), List.of(), List.of(), OBJECTS, OBJECTS, OBJECTS);
@@ -166,6 +211,7 @@ public final class EditScenario {
                 .setStack(SpecCodec.toMessage(project ? ProjectLifecycle.withLifecycleLabel(stack) : stack))
                 .setResolveImage(ResolveImageMessage.RESOLVE_IMAGE_ALWAYS)
                 .setPrune(true)
+                .setCanary(canary)
                 .setAllowPending(true);
         var reply = read(file, () -> RequestReader.read(request.build(), world.state))
                 .flatMap(handlers::query);

@@ -20,6 +20,10 @@ public final class EditScript {
             "resources.reservation.memoryBytes",
             "mode.Replicated.replicas");
 
+    private static final List<String> VOLUME = ALL_FIELDS.stream()
+            .filter(path -> path.startsWith("container.mounts.Volume."))
+            .toList();
+
     private final SplittableRandom random;
     private final List<EditCommand> script = new ArrayList<>();
 
@@ -48,13 +52,19 @@ public final class EditScript {
         } else if (random.nextInt(12) == 0) {
             add("set mode.ReplicatedJob.completions 1");
         }
+        if (random.nextInt(4) == 0) {
+            add("set pace.progressDeadline 600s");
+        }
+        if (random.nextInt(8) == 0) {
+            add("set " + assignment(VOLUME));
+        }
         add("deploy");
         add("wait 30");
     }
 
     private void act() {
         String node = "n" + random.nextInt(EditScenario.NODES);
-        switch (random.nextInt(20)) {
+        switch (random.nextInt(25)) {
             case 0, 1, 2 -> edit(ALL_FIELDS);
             case 3, 4 -> edit(POLICIES);
             case 5, 6, 7 -> edit(PLACEMENT);
@@ -66,11 +76,31 @@ public final class EditScript {
                 add("rebalance");
             }
             case 13, 14 -> add("label " + node + " " + pick(List.of("east", "west")));
-            case 15, 16 -> add("break " + node + " " + pick(List.of("broken", "broken", "late", "hanging")));
-            case 17 -> add(pick(List.of("repair ", "crash ")) + node);
-            default -> add(pick(List.of("rollback", "rebalance", "deploy", "elect")));
+            case 15, 16 ->
+                add("break " + node + " " + pick(List.of("broken", "broken", "late", "hanging", "slow", "worker")));
+            case 17 -> add(pick(List.of("repair ", "crash ", "reboot ")) + node);
+            case 18 -> add("lose " + node + " " + pick(List.of(5, 40)));
+            case 19 -> {
+                add("set " + assignment(List.of("container.image", "forceUpdate")));
+                add("canary");
+            }
+            case 20 -> add("move " + node);
+            case 21 -> loseDependency();
+            default -> add(pick(List.of("rollback", "rebalance", "deploy", "elect", "promote")));
         }
         add("wait " + pick(List.of(1, 5, 20, 60, 60)));
+    }
+
+    /** Every replica fails for a while, as when a database outside the stack is down. */
+    private void loseDependency() {
+        for (int node = 0; node < EditScenario.NODES; node++) {
+            add("break n" + node + " broken");
+            add("crash n" + node);
+        }
+        add("wait " + pick(List.of(5, 40)));
+        for (int node = 0; node < EditScenario.NODES; node++) {
+            add("repair n" + node);
+        }
     }
 
     private void edit(List<String> fields) {

@@ -150,7 +150,7 @@ final class SpecValues {
         add("update.onFailure", List.of(Rollout.OnFailure.values()));
         add("rollback.onFailure", List.of(Rollout.OnFailure.PAUSE, Rollout.OnFailure.CONTINUE));
         add("pace.drain", seconds(0, 1, 4));
-        add("pace.progressDeadline", seconds(30, 60));
+        add("pace.progressDeadline", seconds(30, 60, 600));
         add("pace.lease", optional(sample(Lease.class)));
         add("pace.lease.time", seconds(30, 60));
         add("placement.constraints", list(sample(Constraint.class)));

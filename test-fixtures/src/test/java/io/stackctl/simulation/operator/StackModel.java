@@ -305,7 +305,7 @@ public final class StackModel implements Invariant {
             }
             case Verdict.RolledBack(var why, var _) -> rolledBack(waiting, why);
             case Verdict.Failed(var why, var _) -> failed(waiting, why);
-            case Verdict.Superseded _, Verdict.Removed _ -> {}
+            case Verdict.Degraded _, Verdict.Superseded _, Verdict.Removed _ -> {}
         }
         if (verdict instanceof Verdict.Converged) {
             NoSuccessWhileCrashing.checkExit(world, expected.steps());

@@ -44,7 +44,8 @@ class EditOperatorTest {
         if (count >= 1_000) {
             assertThat(coverage.counted())
                     .containsKeys("exit Converged", "exit Failed", "exit RolledBack")
-                    .containsKeys("stop checked", "start-first checked", "unplaced slot checked");
+                    .containsKeys("stop checked", "start-first checked", "unplaced slot checked")
+                    .containsKeys("completed run checked", "degraded checked", "exit Canary", "volume moved");
         }
     }
 }

@@ -1,10 +1,13 @@
 package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.engine.PlantedBug;
 import io.stackctl.simulation.invariant.Violation;
+import io.stackctl.simulation.operator.EditScenario;
+import io.stackctl.simulation.operator.EditScript;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Validates the simulation by checking that it detects known bugs. */
@@ -28,11 +32,31 @@ class PlantedBugTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"NONE", "FAILURES_IGNORED", "UNPLACED_SLOT_AWAITED"})
     void isFound(PlantedBug bug) {
         var found = firstFailing(bug);
         System.out.println(bug + " is found by seed " + found);
         assertThat(found).as("the first of %s seeds that finds %s", SEEDS, bug).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PARALLELISM_OFF_BY_ONE, slots are down for their replacement at once",
+        "FAILURES_IGNORED, is stopped while",
+        "MONITOR_CUT_SHORT, the deploy succeeds before slot",
+        "START_FIRST_STOPS_FIRST, stops first",
+        "UNPLACED_SLOT_AWAITED, the rollout has waited only for a slot without a node"
+    })
+    void isFoundByItsRolloutInvariant(PlantedBug bug, String violation) {
+        assertThat(LongStream.range(0, SEEDS)
+                        .mapToObj(seed -> catchThrowable(
+                                () -> EditScenario.run(seed, EditScript.of(seed), new Coverage(), Optional.of(bug))))
+                        .filter(thrown -> thrown instanceof Violation
+                                && thrown.getMessage().contains(violation))
+                        .findFirst())
+                .isPresent();
     }
 
     private static OptionalLong firstFailing(PlantedBug bug) {

@@ -10,7 +10,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.SpecBuilder;
-import io.stackctl.rollout.MoveBudget;
+import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.schedule.Place;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.Constraint;
@@ -62,7 +62,7 @@ class ReplacementGateTest {
 
         assertThat(run(200)).isGreaterThanOrEqualTo(kept);
         var spec = world.state.spec(world.service("web").orElseThrow());
-        assertThat(MoveBudget.holdingBack(spec, Place.all(world.tasks()), world::down, world.now))
+        assertThat(ReplacementBudget.holdingBack(spec, Place.all(world.tasks()), world::down, world.now))
                 .isPresent();
     }
 

@@ -23,7 +23,6 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.NodeBuilder;
-import io.stackctl.rollout.CrashThresholds;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.simulation.engine.World;
@@ -306,7 +305,7 @@ class RestoreTest {
         var copies = List.of(new VolumeCopy("a_data", new NodeId(node)));
         var spec = world.state.spec(service("a_db"));
         return RestoredService.of(world.state, service("a_db"), copies, world.now).places().stream()
-                .map(place -> ServiceVerdict.ofSlot(spec, place, world.now, CrashThresholds.COMMAND))
+                .map(place -> ServiceVerdict.ofSlot(spec, place, world.now))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.task;
 
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.node.agent.process.BootClock;
 import io.stackctl.node.agent.process.OpenPorts;
 import io.stackctl.node.docker.ContainerState;
@@ -7,10 +8,12 @@ import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /*
  * A program needs time after starting before it accepts connections. A health check covers that gap. Without one, the
@@ -18,16 +21,22 @@ import java.util.stream.Collectors;
  * so the agent can look for them in the kernel's socket tables. The image's EXPOSE is not used, because background
  * workers often share a server's image.
  */
-/** Checks whether a task without a health check accepts connections yet. Used by one runner; not thread-safe. */
+/** Checks whether a task accepts connections yet. Used by one runner; not thread-safe. */
 final class ListeningPortCheck {
     /** The poll interval is the time waited so far divided by this value, so polling slows down over time. */
     private static final int POLL_DIVISOR = 16;
+
+    /** This many consecutive ports are a range. */
+    private static final int RANGE_LENGTH = 5;
 
     private final TaskRunnerContext context;
     private final BootClock clock;
     private Optional<Duration> waitingSince = Optional.empty();
     /** Whether the task has been a load balancer backend. From then on, the load balancers' target ports apply. */
     private boolean wasBackend;
+
+    /** A port stays in here, because a program closes its ports when it stops. */
+    private final Set<Integer> opened = new TreeSet<>();
 
     ListeningPortCheck(TaskRunnerContext context) {
         this.context = context;
@@ -42,12 +51,10 @@ final class ListeningPortCheck {
      *     listening quickly
      * @param recheckDelay the delay until the next check
      */
-    record Result(boolean ready, Optional<String> problem, Optional<Duration> recheckDelay) {
-        private static final Result READY = new Result(true, Optional.empty(), Optional.empty());
-
+    record Result(boolean ready, Optional<String> problem, Optional<Duration> recheckDelay, ListeningPorts ports) {
         /** Also true if the task has no port to listen on. */
         boolean isListening() {
-            return recheckDelay.isEmpty();
+            return ports.closed().isEmpty() || !ports.open().isEmpty();
         }
     }
 
@@ -57,18 +64,39 @@ final class ListeningPortCheck {
         var open = ports.isEmpty()
                 ? Optional.<OpenPorts>empty()
                 : context.processes().openPorts(container).or(() -> waitingSince.map(_ -> OpenPorts.NONE));
-        if (open.isEmpty() || ports.stream().anyMatch(open.get().external()::contains)) {
-            return Result.READY;
+        ListeningPorts observed = open.map(found -> observe(ports, found)).orElse(ListeningPorts.UNKNOWN);
+        if (open.isEmpty() || observed.closed().isEmpty()) {
+            return new Result(true, Optional.empty(), Optional.empty(), observed);
         }
         var start = waitingSince.orElseGet(clock::uptime);
         waitingSince = Optional.of(start);
         var waited = clock.uptime().minus(start);
+        if (!observed.open().isEmpty()) {
+            return new Result(true, Optional.empty(), Optional.of(pollInterval(waited)), observed);
+        }
         return new Result(
                 waited.compareTo(waitLimit(task)) >= 0,
                 waited.compareTo(AgentLimits.LISTEN_REPORT_DELAY) >= 0
                         ? Optional.of(problem(ports, open.get()))
                         : Optional.empty(),
-                Optional.of(pollInterval(waited)));
+                Optional.of(pollInterval(waited)),
+                observed);
+    }
+
+    /** The ports of a range, as for passive FTP, open on demand, so only the lowest published port can count as closed there. */
+    private ListeningPorts observe(Set<Integer> ports, OpenPorts found) {
+        ports.stream().filter(found.external()::contains).forEach(opened::add);
+        return new ListeningPorts(
+                ports.stream().filter(opened::contains).toList(),
+                ports.stream()
+                        .filter(port -> !opened.contains(port))
+                        .filter(port -> !isInRange(ports, port) || port.equals(Collections.min(ports)))
+                        .toList());
+    }
+
+    private static boolean isInRange(Set<Integer> ports, int port) {
+        return IntStream.rangeClosed(port - RANGE_LENGTH + 1, port)
+                .anyMatch(first -> IntStream.range(first, first + RANGE_LENGTH).allMatch(ports::contains));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.node.docker.ContainerState;
@@ -99,20 +100,20 @@ final class RunningContainerCheck {
                 container.health() != Health.NONE && context.runtime().isPausedByDaemon(container.container());
         Health health = container.paused() && !resultApplies ? Health.SUSPENDED : container.health();
         return switch (health) {
-            case NONE -> checkPorts(task, container);
+            case NONE -> checkPorts(task, container, false);
             case STARTING -> NextStep.ON_SIGNAL;
             case SUSPENDED -> NextStep.onSignalOrAfter(AgentLimits.PAUSE_POLL_INTERVAL);
-            case HEALTHY -> handleHealthy(container);
+            case HEALTHY -> handleHealthy(task, container);
             case UNHEALTHY -> handleUnhealthy(task, container);
         };
     }
 
-    private NextStep handleHealthy(ContainerState container) {
-        markRunning(container);
+    private NextStep handleHealthy(TaskAssignment task, ContainerState container) {
+        NextStep next = checkPorts(task, container, true);
         if (tracker.status().unhealthy()) {
             tracker.setError(Optional.empty());
         }
-        return NextStep.ON_SIGNAL;
+        return next;
     }
 
     private NextStep handleUnhealthy(TaskAssignment task, ContainerState container) throws RuntimeFailure {
@@ -133,33 +134,41 @@ final class RunningContainerCheck {
         return NextStep.ON_SIGNAL;
     }
 
-    /** For a container without a health check. */
-    private NextStep checkPorts(TaskAssignment task, ContainerState container) {
+    /** A healthy container does not wait for its ports, but the leader may do so for those that its predecessor served. */
+    private NextStep checkPorts(TaskAssignment task, ContainerState container, boolean healthy) {
         // This step is polled often, so occasional failures must not add up to the limit.
         retries.resetFailedAttempts();
         if (tracker.isBlocked()) {
             // The engine failure is cleared after this step. The error from before it may still apply.
             return NextStep.NOW;
         }
-        if (!isStarting() && tracker.status().error().isEmpty()) {
+        ListeningPorts known = tracker.status().activity().ports();
+        if (!isStarting()
+                && tracker.status().error().isEmpty()
+                && known.isKnown()
+                && known.closed().isEmpty()) {
             return NextStep.ON_SIGNAL;
         }
         // An update may correct the service's ports, even during the check.
         inbox.setWakeOnEveryDesiredState(true);
+        boolean reportsProblem =
+                !healthy && (isStarting() || tracker.status().error().isPresent());
         ListeningPortCheck.Result result = portCheck.check(task, container);
-        inbox.setWakeOnEveryDesiredState(result.problem().isPresent());
-        if (result.ready()) {
-            markRunning(container);
+        inbox.setWakeOnEveryDesiredState(!result.ports().closed().isEmpty());
+        if (healthy || result.ready() || !isStarting()) {
+            markRunning(container, result.ports());
         }
-        if (result.isListening() || result.problem().isPresent()) {
+        if (reportsProblem && (result.isListening() || result.problem().isPresent())) {
             tracker.setError(result.problem().map(TaskError.Other::new));
         }
         return new NextStep.OnSignal(result.recheckDelay());
     }
 
-    private void markRunning(ContainerState container) {
-        if (isStarting()) {
-            tracker.setStatus(Statuses.running(statusWith(container), now()));
+    private void markRunning(ContainerState container, ListeningPorts ports) {
+        Status status = isStarting() ? Statuses.running(statusWith(container), now()) : tracker.status();
+        if (isStarting() || !ports.equals(status.activity().ports())) {
+            tracker.setStatus(
+                    Statuses.withMessage(status, now(), status.activity().with(ports), status.storedError()));
         }
     }
 

@@ -161,7 +161,12 @@ public final class Statuses {
         // The new error replaces the one that marks the task as unhealthy, so set the halted flag to keep the task out
         // of the load balancers.
         boolean halted = before.processExited() || (before.phase() == Phase.RUNNING && before.unhealthy());
-        return waiting(before, at, TaskActivity.waiting(error.text()), Optional.of(error), halted);
+        return waiting(
+                before,
+                at,
+                TaskActivity.waiting(error.text()).following(before.activity()),
+                Optional.of(error),
+                halted);
     }
 
     /**

@@ -41,9 +41,6 @@ final class BackupLimits {
     /** How long a restore waits for the services to run again. */
     static final Duration SERVICE_START_TIMEOUT = Duration.ofMinutes(5);
 
-    /** Caps {@code update_config.monitor} as the time for which a task must stay up after a restore. */
-    static final Duration MAX_RESTORE_MONITOR = Duration.ofSeconds(10);
-
     /** How long a client waits for a new leader to complete its restore, and for how long that may keep failing. */
     static final Duration RESTORE_TIMEOUT = Duration.ofDays(2);
 

@@ -31,7 +31,7 @@ final class RestoredServices {
         this.operation = operation;
         this.copies = copies;
         this.start = operation.state().at();
-        this.watch = new StartWatch(start, BackupLimits.MAX_RESTORE_MONITOR);
+        this.watch = new StartWatch(start);
     }
 
     void await() throws StatusException, InterruptedException {

@@ -7,10 +7,12 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.node.io.Strings;
+import io.stackctl.rollout.PortReadiness;
 import io.stackctl.spec.AnonymousVolumes;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +35,8 @@ public final class StatusReports {
         statuses.forEach((key, reported) -> state.tasks()
                 .get(key)
                 .filter(task -> task.node().equals(Optional.of(node)))
-                .flatMap(task -> task.applyStatusReport(sanitize(state, reported, now)))
+                .flatMap(task ->
+                        task.applyStatusReport(PortReadiness.judge(state, task, sanitize(state, reported, now))))
                 .ifPresent(task -> changes.add(new Change.PutTask(task))));
         return changes;
     }
@@ -42,7 +45,12 @@ public final class StatusReports {
         return new Status(
                 reported.phase(),
                 now,
-                new TaskActivity(reported.activity().kind(), truncate(reported.message())),
+                new TaskActivity(
+                        reported.activity().kind(),
+                        truncate(reported.message()),
+                        Feature.LISTENING_PORTS.existsIn(state.settings().format())
+                                ? reported.activity().ports()
+                                : ListeningPorts.UNKNOWN),
                 reported.storedError().map(StatusReports::truncate),
                 reported.exitCode(),
                 reported.container().filter(id -> id.length() <= Limits.CONTAINER_ID_LENGTH),

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -64,6 +65,17 @@ public final class ContainerRequest {
         return engine.api().compareTo(ApiVersion.ALL_NETWORKS) >= 0
                 ? networks.endpoints()
                 : networks.endpoints().subList(0, 1);
+    }
+
+    /** Lowers a CPU limit that the engine would reject to the node's CPUs, which has the same effect. Returns a warning if it did. */
+    public static Optional<String> capCpuLimit(ObjectNode body, int cpus) {
+        ObjectNode host = body.withObjectProperty("HostConfig");
+        long available = cpus * 1_000_000_000L;
+        if (cpus == 0 || host.path("NanoCpus").asLong(0) <= available) {
+            return Optional.empty();
+        }
+        host.put("NanoCpus", available);
+        return Optional.of("the CPU limit has no effect, because it exceeds the node's " + cpus + " CPUs");
     }
 
     /** Returns the lowest API version that can express the definition. */

@@ -282,11 +282,14 @@ public final class DockerRuntime implements ContainerRuntime {
                 .withMinVersion(ContainerRequest.minApiVersion(definition));
         var engine = new EngineTraits(http.apiVersionFor(call), EngineReader.hasSecurityOption(http.info(), "selinux"));
         try {
-            var created =
-                    http.call(call.withBody(rotation.apply(ContainerRequest.of(definition, engine), http.info())));
+            ObjectNode body = ContainerRequest.of(definition, engine);
+            Optional<String> capped =
+                    ContainerRequest.capCpuLimit(body, http.info().path("NCPU").asInt(0));
+            var created = http.call(call.withBody(rotation.apply(body, http.info())));
             var id = created.path("Id").asString("");
             connect(id, definition, initialNetworks(definition, engine));
             var warnings = new ArrayList<String>();
+            capped.ifPresent(warnings::add);
             created.path("Warnings").forEach(warning -> warnings.add(warning.asString("")));
             warnings.addAll(ContainerRequest.ignoredSettings(definition, http.apiVersion(), engine.selinux()));
             warnings.addAll(ExistingVolumes.warnings(http, definition.mounts()));

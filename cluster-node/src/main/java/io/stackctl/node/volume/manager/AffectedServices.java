@@ -94,7 +94,7 @@ final class AffectedServices {
         client.reportStep("Starting " + String.join(", ", servicesToRestart));
         var deadline = Deadline.after(VolumeLimits.START_TIMEOUT);
         Instant start = publisher.state().at();
-        var watch = new StartWatch(start, VolumeLimits.MAX_MONITOR);
+        var watch = new StartWatch(start);
         var pending = new TreeSet<>(servicesToRestart);
         while (true) {
             ClusterState state = publisher.state();

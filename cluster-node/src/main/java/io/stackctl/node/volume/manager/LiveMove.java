@@ -115,7 +115,8 @@ record LiveMove(
      *
      * @param install names the volumes whose data on the target is deleted; that of the others is kept under a new name
      */
-    AffectedServices complete(VolumeSync sync, SyncInstall.Builder install) throws StatusException, InterruptedException {
+    AffectedServices complete(VolumeSync sync, SyncInstall.Builder install)
+            throws StatusException, InterruptedException {
         NodeCopies target = NodeCopies.query(publisher.state(), nodes, to, volumes, false, client);
         try (var lease = new TransferLease(publisher, loop, nodes, client, to, volumes)) {
             lease.begin(Optional.of(from), target.nonEmptyVolumes());

@@ -109,7 +109,9 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
             // Fails if a container that the cluster cannot stop mounts a volume.
             var _ = NodeCopies.query(publisher.state(), nodes, job.from(), volumes, false, whileTrue(wanted));
             VolumeSync sync = move.prepare(0, whileTrue(wanted));
-            var _ = move.complete(sync, SyncInstall.newBuilder().addAllRedundant(StandbyWork.redundantOnTarget(publisher.state(), job)));
+            var _ = move.complete(
+                    sync,
+                    SyncInstall.newBuilder().addAllRedundant(StandbyWork.redundantOnTarget(publisher.state(), job)));
             store("record " + subject, (state, _) -> StandbyOperations.recordSwitchover(state, job));
         } catch (StatusException | RuntimeException failure) {
             String error = report(subject, failure, () -> true);

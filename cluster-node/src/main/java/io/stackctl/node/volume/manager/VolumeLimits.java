@@ -43,9 +43,6 @@ final class VolumeLimits {
     /** How long a transfer waits for the services to run again. */
     static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
-    /** Caps {@code update_config.monitor} as the time for which a task must stay up after a transfer. */
-    static final Duration MAX_MONITOR = Duration.ofMinutes(1);
-
     /** How often a blocked operation checks its condition and whether it was aborted. */
     static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 

@@ -1,6 +1,5 @@
 package io.stackctl.node.volume.manager;
 
-import io.stackctl.wire.proto.SyncInstall;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.Change;
@@ -22,6 +21,7 @@ import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.ExecEndOfInput;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.MoveVolumeRequest;
+import io.stackctl.wire.proto.SyncInstall;
 import io.stackctl.wire.proto.VolumeCommand;
 import io.stackctl.wire.proto.VolumeDigest;
 import io.stackctl.wire.proto.VolumeQuery;

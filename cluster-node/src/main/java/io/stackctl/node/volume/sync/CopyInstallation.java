@@ -100,7 +100,7 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
             return;
         }
         StagedCopy staged = StagedCopy.existing(member.location());
-        
+
         if (target.isEmpty() || mayDelete(member, target)) {
             staged.activate(target);
             return;
@@ -119,11 +119,15 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
     }
 
     private boolean mayDelete(Member member, VolumeDirectory present) {
-if (member.offer().getAbsent()) { return false; }
-return command.getReplaceList().contains(member.name()) || (command.getRedundantList().contains(member.name()) && HandoverMarker.isUnchangedSinceHandover(present.path()));
-}
+        if (member.offer().getAbsent()) {
+            return false;
+        }
+        return command.getReplaceList().contains(member.name())
+                || (command.getRedundantList().contains(member.name())
+                        && HandoverMarker.isUnchangedSinceHandover(present.path()));
+    }
 
-private static void finishInterrupted(Path location, VolumeDirectory target) throws IOException {
+    private static void finishInterrupted(Path location, VolumeDirectory target) throws IOException {
         if (!location.equals(target.path())) {
             FileSystemCalls.exchange(location, target.path());
         }

@@ -1,13 +1,14 @@
 package io.stackctl.node.volume.sync;
 
-import java.util.Iterator;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.io.IOException;
+import java.util.Iterator;
 import java.util.stream.Stream;
+
 /** Records when a volume's last changes left this node, to tell later whether its old copy has data of its own. */
 final class HandoverMarker {
     /** Beside {@code _data}, so that the engine deletes it with the volume. */

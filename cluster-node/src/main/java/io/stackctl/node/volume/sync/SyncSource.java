@@ -41,7 +41,9 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
         Map<String, Path> directories = directories(volumes, pass);
         if (pass == SyncSend.Pass.CONSISTENT) {
             used.recordForEngineOutage(volumes);
-        } else if (pass == SyncSend.Pass.FINAL) { directories.values().forEach(HandoverMarker::write); }
+        } else if (pass == SyncSend.Pass.FINAL) {
+            directories.values().forEach(HandoverMarker::write);
+        }
         MirrorSet set = cache.acquire(engine, directories, MirrorCache.Use.SYNC);
         try {
             var _ = cache.requireRoomToFill(set);

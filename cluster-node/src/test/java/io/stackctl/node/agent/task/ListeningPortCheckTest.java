@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.FakeRuntime.Verb;
@@ -75,6 +76,22 @@ class ListeningPortCheckTest {
 
         bench.openPorts = WEB;
         awaitNoError();
+    }
+
+    @Test
+    void eachPublishedPortIsReportedWhenItOpens() {
+        bench.openPorts = WEB;
+        bench.follow(nodeState(1)
+                .with(publishing(Protocol.TCP)
+                        .port(new PortSpec(
+                                443, Optional.of(443), Protocol.TCP, PublishMode.INGRESS, Optional.empty()))));
+        assertThat(bench.await("t1", Phase.RUNNING).activity().ports())
+                .isEqualTo(new ListeningPorts(List.of(80), List.of(443)));
+        bench.openPorts = Optional.of(new OpenPorts(Set.of(80, 443), Set.of()));
+        Await.until(
+                "both ports are reported",
+                WorkerFixture.LIMIT,
+                () -> bench.status("t1").orElseThrow().activity().ports().open().size() == 2);
     }
 
     @Test

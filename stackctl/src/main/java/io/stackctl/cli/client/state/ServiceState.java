@@ -4,7 +4,6 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.rollout.CrashThresholds;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
@@ -59,9 +58,8 @@ public record ServiceState(
         this(service, spec, tasks, stackName, Optional.empty());
     }
 
-    /** The verdict with the thresholds of a waiting command. */
     public ServiceVerdict verdict(List<Node> nodes, Instant now) {
-        return ServiceVerdict.of(service, spec, tasks, nodes, now, CrashThresholds.COMMAND);
+        return ServiceVerdict.of(service, spec, tasks, nodes, now);
     }
 
     public String name() {

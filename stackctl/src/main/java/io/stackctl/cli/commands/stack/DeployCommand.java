@@ -174,7 +174,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         }
         var settings = new Requests.DeploySettings(
                         plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary))
-                .withTimeout(wait.timeLimit().filter(_ -> !wait.detach));
+                .withTimeout(wait.givenTimeLimit().filter(_ -> !wait.detach));
         var preloading = ClassPreloading.load(context.host());
         var prepared = prepare(settings);
         prepared.notes().forEach(context::printNotice);

@@ -62,8 +62,9 @@ public final class RemovalWait {
         while (true) {
             var remaining = deadline.remainingIfLimited();
             if (deadline.hasExpired()) {
-                context.printNotice("timeout after " + Durations.brief(options.timeout) + ": stack " + stack
-                        + " is still being removed; the removal continues in the cluster");
+                context.printNotice(
+                        "timeout after " + Durations.brief(options.timeLimit().orElseThrow()) + ": stack " + stack
+                                + " is still being removed; the removal continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
             Optional<StackStatus> status = feed.next(deadline.atMost(printer.interval()));

@@ -112,6 +112,7 @@ record StackReport(LatestDeploy deploy, StackStatus status, List<Problem> proble
             case Verdict.Converged _ -> State.CONVERGED;
             case Verdict.Canary _ -> State.CANARY;
             case Verdict.InProgress _, Verdict.Removed _ -> paused ? State.PAUSED : State.CONVERGING;
+            case Verdict.Degraded _ -> State.DEGRADED;
             case Verdict.Failed _ -> paused ? State.FAILED : State.DEGRADED;
             // Only its own rollback can be newer than the latest deploy.
             case Verdict.RolledBack _, Verdict.Superseded _ -> State.ROLLED_BACK;
@@ -140,18 +141,7 @@ record StackReport(LatestDeploy deploy, StackStatus status, List<Problem> proble
 
     private boolean isDegraded() {
         var outages = List.of(ProblemKind.CRASH_LOOP, ProblemKind.SERVICE_DOWN, ProblemKind.SERVICE_DEGRADED);
-        return services().stream().anyMatch(this::isBroken)
+        return Verdict.brokenService(status, deploy.expectation(Revision.ZERO)).isPresent()
                 || problems.stream().map(Problem::kind).anyMatch(outages::contains);
-    }
-
-    /** As in a deploy, the runs of a scheduled job do not count. */
-    private boolean isBroken(ServiceState service) {
-        if (service.service().removing() || service.spec().schedule().isPresent()) {
-            return false;
-        }
-        ServiceVerdict verdict = verdict(service);
-        return verdict instanceof ServiceVerdict.Blocked
-                || verdict instanceof ServiceVerdict.CrashLooping
-                || health(service).level() == ServiceHealth.Level.FAILED;
     }
 }

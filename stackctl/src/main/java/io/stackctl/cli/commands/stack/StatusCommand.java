@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -65,7 +64,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "With --wait, the maximum time to wait; 0 waits indefinitely (default: 10m)")
+            description = "With --wait, the maximum time to wait; 0 waits indefinitely (default: 20m)")
     private @Nullable Duration timeout;
 
     @Option(
@@ -168,7 +167,7 @@ public final class StatusCommand implements Callable<Integer> {
             throws ClusterException, InterruptedException {
         String name = report.status().name();
         var options = new WaitOptions();
-        options.timeout = Objects.requireNonNullElse(timeout, options.timeout);
+        options.timeout = timeout;
         options.progress = quiet ? ProgressChoice.QUIET : progress;
         if (report.state() == StackReport.State.STOPPED) {
             context.printNotice("warning: " + name + " is stopped. Start it with: stackctl start " + name);

@@ -51,7 +51,8 @@ final class StopWait {
         while (true) {
             var timeLeft = deadline.remainingIfLimited();
             if (deadline.hasExpired()) {
-                context.printNotice("timeout after " + Durations.brief(options.timeout) + ": tasks of " + target.name()
+                context.printNotice("timeout after "
+                        + Durations.brief(options.timeLimit().orElseThrow()) + ": tasks of " + target.name()
                         + " are still running; the cluster continues to stop them. Check progress with: "
                         + target.progressCommand());
                 return ExitCode.TIMEOUT;

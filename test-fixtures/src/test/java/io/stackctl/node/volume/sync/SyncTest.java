@@ -349,27 +349,28 @@ class SyncTest {
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void anOldCopyIsDeletedOnlyIfNothingHasChangedItSinceItsHandover(boolean changed) throws Exception {
-    write(target, "old");
-    Await.until("the handover is later than the last write", () -> {
-        HandoverMarker.write(data(target));
-        return HandoverMarker.isUnchangedSinceHandover(data(target));
-    });
-    if (changed) {
-        shell(target, "printf new >rows; touch -d 2001-01-01 rows");
+    @ValueSource(booleans = {false, true})
+    void anOldCopyIsDeletedOnlyIfNothingHasChangedItSinceItsHandover(boolean changed) throws Exception {
+        write(target, "old");
+        Await.until("the handover is later than the last write", () -> {
+            HandoverMarker.write(data(target));
+            return HandoverMarker.isUnchangedSinceHandover(data(target));
+        });
+        if (changed) {
+            shell(target, "printf new >rows; touch -d 2001-01-01 rows");
+        }
+        pass = SyncSend.Pass.FINAL;
+        sync("1", "");
+
+        var command =
+                SyncInstall.newBuilder().setCopy("1").addAllRedundant(GROUP).build();
+        List<String> kept = new CopyInstallation(store, UsedVolumes.NONE, command).run(GROUP);
+
+        assertThat(kept).map(target::read).isEqualTo(changed ? List.of("new", "old") : List.of("old"));
+        assertRows("one");
     }
-    pass = SyncSend.Pass.FINAL;
-    sync("1", "");
 
-    var command = SyncInstall.newBuilder().setCopy("1").addAllRedundant(GROUP).build();
-    List<String> kept = new CopyInstallation(store, UsedVolumes.NONE, command).run(GROUP);
-
-    assertThat(kept).map(target::read).isEqualTo(changed ? List.of("new", "old") : List.of("old"));
-    assertRows("one");
-}
-
-@Test
+    @Test
     void aLostSourceDoesNotEmptyTheStandby() throws Exception {
         used.remember("data");
         sync("1", "");

@@ -1,8 +1,10 @@
 package io.stackctl.rollout;
 
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.rollout.SlotAvailability.Role;
 import io.stackctl.rollout.SlotAvailability.State;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
@@ -19,18 +21,25 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * How many serving tasks of a service may be replaced where no rollout could undo it. It needs only the tasks, so a client
- * that waits for a drain reaches the same result as the leader.
+ * How many serving tasks of a service may be replaced, by an update or a move. None while the failures exceed the ratio. After a
+ * failure, and in every move, the last serving task of several stays until another is proven. For moves it needs only the tasks,
+ * so a client that waits for a drain reaches the same result as the leader.
  */
-public final class MoveBudget {
+public final class ReplacementBudget {
     private final ServiceSpec spec;
+    private final Rollout policy;
+    private final int coveredSlots;
     private final List<SlotAvailability> slots;
     private final Instant now;
     private final Map<State, Integer> counts = new EnumMap<>(State.class);
     private final Set<TaskKey> proven = new TreeSet<>();
     private final List<SlotAvailability> failing;
 
-    private MoveBudget(ServiceSpec spec, List<SlotAvailability> slots, Instant now) {
+    /** The failure ratio applies to {@code coveredSlots}. */
+    public ReplacementBudget(
+            ServiceSpec spec, Rollout policy, int coveredSlots, List<SlotAvailability> slots, Instant now) {
+        this.policy = policy;
+        this.coveredSlots = coveredSlots;
         this.spec = spec;
         this.slots = slots;
         this.now = now;
@@ -44,21 +53,21 @@ public final class MoveBudget {
         }
     }
 
-    public static MoveBudget of(ServiceSpec spec, List<Place> places, Predicate<NodeId> lost, Instant now) {
+    public static ReplacementBudget ofMoves(ServiceSpec spec, List<Place> places, Predicate<NodeId> lost, Instant now) {
         List<SlotAvailability> slots = places.stream()
                 .filter(Place::inUse)
                 .map(place -> SlotAvailability.of(spec, place, lost, now))
                 .toList();
-        return new MoveBudget(spec, slots, now);
+        return new ReplacementBudget(spec, spec.update(), slots.size(), slots, now);
     }
 
     /** The failed or hung task because of which no serving task may move now. */
     public static Optional<Task> holdingBack(
             ServiceSpec spec, List<Place> places, Predicate<NodeId> lost, Instant now) {
-        MoveBudget budget = of(spec, places, lost, now);
+        ReplacementBudget budget = ofMoves(spec, places, lost, now);
         return budget.failing.stream()
                 .findFirst()
-                .filter(_ -> budget.servingSlots() == 0)
+                .filter(_ -> budget.movable() == 0)
                 .map(SlotAvailability::failure);
     }
 
@@ -69,14 +78,64 @@ public final class MoveBudget {
 
     /** {@code routed}: whether every node sends traffic to a task that serves. */
     public int freeSlots(Predicate<Task> routed) {
-        return spec.mode().job()
-                ? Integer.MAX_VALUE
-                : freeSlots(spec.update(), count(slot -> isInProgress(slot, routed)));
+        return spec.mode().job() ? Integer.MAX_VALUE : freeSlots(policy, count(slot -> isInProgress(slot, routed)));
     }
 
-    /** The limit that failures set, whatever the parallelism. */
-    public int servingSlots() {
+    /**
+     * @param withdraws whether the replacements that have already begun exceed the budget
+     * @param failure a failed task of a spec that has not worked in any slot
+     */
+    public record Updatable(int servingSlots, boolean withdraws, Optional<Task> failure) {
+        private static final Updatable UNLIMITED = new Updatable(Integer.MAX_VALUE, false, Optional.empty());
+    }
+
+    /**
+     * The limit that failures set for a rollout, whatever the parallelism.
+     *
+     * @param removed the spec's crash in a slot that was removed since
+     */
+    public Updatable updatable(Predicate<Place> serves, Optional<Task> removed) {
         if (ignoresFailures()) {
+            return Updatable.UNLIMITED;
+        }
+        if (exceedsFailureRatio(failing.stream())) {
+            return new Updatable(0, true, Optional.empty());
+        }
+        if (!proven.isEmpty()) {
+            return Updatable.UNLIMITED;
+        }
+
+        Optional<Task> failure = removed.or(() -> failing.stream()
+                .flatMap(slot -> failureAfterStart(slot).stream())
+                .findFirst());
+        if (failure.isEmpty()) {
+            return count(State.ON_TRIAL) > 0 ? new Updatable(0, false, failure) : Updatable.UNLIMITED;
+        }
+        int spare = count(slot -> slot.role() == Role.OUTDATED && serves.test(slot.place())) - 1;
+        if (spare < 0 || (removed.isPresent() && exceedsFailureRatio(count(SlotAvailability::countsAsFailure) + 1L))) {
+            return new Updatable(0, true, failure);
+        }
+
+        // One trial in a healthy slot shows whether a broken slot or the spec is at fault.
+        boolean failsInBrokenSlot = failing.stream()
+                .anyMatch(slot -> slot.role() == Role.ALREADY_BROKEN
+                        && failureAfterStart(slot).isPresent());
+        int trials = slots.size() - count(State.ABSENT) - count(State.FAILING);
+        return new Updatable(failsInBrokenSlot ? Math.clamp(1L - trials, 0, spare) : spare, false, failure);
+    }
+
+    /** The task that crashed or hangs. One that could not be placed or prepared shows nothing. */
+    private Optional<Task> failureAfterStart(SlotAvailability slot) {
+        Task task = slot.place().newest();
+        return SlotHealth.unrecoveredCrash(spec, slot.place(), task, now)
+                .or(() -> Optional.of(task)
+                        .filter(_ ->
+                                task.phase() == Phase.STARTING || task.status().unhealthy()));
+    }
+
+    /** The limit that failures set for moves, whatever the parallelism. */
+    public int movable() {
+        if (movesFreely()) {
             return Integer.MAX_VALUE;
         }
         if (exceedsFailureRatio(failing.stream())) {
@@ -88,7 +147,7 @@ public final class MoveBudget {
 
     /** Whether the serving task of a slot may stop now that {@code next} is ready to take over. */
     public boolean allowsHandover(Task next) {
-        if (ignoresFailures()) {
+        if (movesFreely()) {
             return true;
         }
         if (next.after().isPresent()) {
@@ -100,10 +159,12 @@ public final class MoveBudget {
                 || (count(State.FAILING) == 0 && count(State.PROVEN) > 0);
     }
 
-    public boolean ignoresFailures() {
-        return spec.update().onFailure() == Rollout.OnFailure.CONTINUE
-                || !SlotHealth.isLongRunning(spec)
-                || spec.restart().periodic();
+    public boolean movesFreely() {
+        return ignoresFailures() || spec.restart().periodic();
+    }
+
+    private boolean ignoresFailures() {
+        return policy.onFailure() == Rollout.OnFailure.CONTINUE || !SlotHealth.isLongRunning(spec);
     }
 
     /** When the passage of time alone can change a result. */
@@ -125,12 +186,13 @@ public final class MoveBudget {
         return (int) slots.stream().filter(condition).count();
     }
 
-    /** As in a rollout, a slot that has been broken since an earlier spec does not count. */
-    private boolean exceedsFailureRatio(Stream<SlotAvailability> failing) {
-        long failures = failing.filter(
-                        slot -> !SlotHealth.inheritsFailures(slot.task().attempts()))
-                .count();
-        return failures > spec.update().maxFailureRatio() * slots.size();
+    public boolean exceedsFailureRatio(long failures) {
+        return failures > policy.maxFailureRatio() * Math.max(1, coveredSlots);
+    }
+
+    private boolean exceedsFailureRatio(Stream<SlotAvailability> among) {
+        return exceedsFailureRatio(
+                among.filter(SlotAvailability::countsAsFailure).count());
     }
 
     private boolean isInProgress(SlotAvailability slot, Predicate<Task> routed) {
@@ -138,7 +200,7 @@ public final class MoveBudget {
             case ABSENT -> false;
             case STARTING -> true;
             case FAILING -> slot.keepsOldTask() && slot.task().occupiesSlot();
-            case MONITORED, PROVEN ->
+            case MONITORED, ON_TRIAL, PROVEN ->
                 slot.keepsOldTask()
                         || !routed.test(slot.task())
                         || delayEnd(slot).isPresent();
@@ -152,7 +214,7 @@ public final class MoveBudget {
                 || !slot.place().tasks().getFirst().id().equals(task.id());
         return task.status()
                 .runningSince()
-                .map(since -> since.plus(spec.update().delay()))
+                .map(since -> since.plus(policy.delay()))
                 .filter(end -> replacement && now.isBefore(end));
     }
 }
