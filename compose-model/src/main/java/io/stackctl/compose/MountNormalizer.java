@@ -23,6 +23,8 @@ final class MountNormalizer {
                     Normalizers.mapping(Map.of(
                             "propagation",
                             Normalizers::text,
+                            "selinux",
+                            (value, context) -> Optional.of(value).filter(_ -> context.reading() == Reading.PROJECT),
                             CREATE_HOST_PATH,
                             Normalizers.stackctlOnly(MountNormalizer::createHostPath)))),
             Map.entry(BackupExtension.KEY, Normalizers.stackctlOnly((value, _) -> Optional.of(value))),
@@ -62,13 +64,20 @@ final class MountNormalizer {
             case VolumeSyntax.Invalid(var reason) ->
                 context.reject(span, Code.INVALID_VOLUME, "invalid volume: " + reason, hint(scalar));
             case VolumeSyntax.Parsed parsed -> {
-                parsed.ignored()
+                Optional<String> selinux = parsed.ignored().stream()
+                        .filter(option -> option.equalsIgnoreCase("z") && context.reading() == Reading.PROJECT)
+                        .findFirst();
+                parsed.ignored().stream()
+                        .filter(option -> !selinux.equals(Optional.of(option)))
                         .forEach(option -> context.warn(
                                 span,
                                 Code.IGNORED_KEY,
                                 "volume option `" + option + "` is not supported",
                                 "it is ignored"));
                 Yaml.Mapping mount = longForm(parsed, span);
+                if (selinux.isPresent() && parsed.bind()) {
+                    mount = Trees.put(mount, List.of("bind", "selinux"), Yaml.Scalar.text(selinux.get(), span));
+                }
                 yield Optional.of(
                         parsed.bind() && context.reading() == Reading.PROJECT ? withCreateHostPath(mount) : mount);
             }

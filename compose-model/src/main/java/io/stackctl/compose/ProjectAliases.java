@@ -3,12 +3,14 @@ package io.stackctl.compose;
 import io.stackctl.compose.model.Located;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.spec.Defaults;
+import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -107,6 +109,10 @@ final class ProjectAliases {
 
     private Yaml.Mapping rewrite(String name, Yaml.Mapping service) {
         Yaml.Mapping result = service.without("container_name").without("links");
+        Optional<Yaml> containerName = service.get("container_name");
+        if (containerName.isPresent()) {
+            result = Trees.put(result, List.of("deploy", "labels", ProjectLabels.CONTAINER_NAME), containerName.get());
+        }
         for (Located<String> link : ValueReader.of(service).locatedTexts("links")) {
             String target = link.value().split(":", 2)[0];
             if (services.get(target).isPresent()) {

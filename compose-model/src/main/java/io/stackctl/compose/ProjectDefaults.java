@@ -3,6 +3,7 @@ package io.stackctl.compose;
 import io.stackctl.compose.model.Located;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.spec.project.ExposedPorts;
+import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.yaml.Yaml;
 import java.math.BigDecimal;
@@ -24,7 +25,10 @@ final class ProjectDefaults {
 
     static Yaml.Mapping apply(Yaml.Key name, Yaml.Mapping service, Context context) {
         return cpuQuota(
-                expose(pullPolicy(networkMode(healthcheck(addRestartWithLabel(restart(name, service))))), context),
+                expose(
+                        pullPolicy(
+                                networkMode(healthcheck(addRestartWithLabel(restart(name, selinuxLabels(service)))))),
+                        context),
                 context);
     }
 
@@ -66,6 +70,20 @@ final class ProjectDefaults {
                         rest,
                         List.of("deploy", "labels", ProjectLifecycle.RESTART_WITH_LABEL),
                         Yaml.Scalar.text(names, dependencies.span()));
+    }
+
+    /** Turns {@code :z} and {@code :Z} into service labels. */
+    private static Yaml.Mapping selinuxLabels(Yaml.Mapping service) {
+        Yaml.Mapping result = service;
+        for (Yaml item : ValueReader.of(service).items("volumes")) {
+            if (item instanceof Yaml.Mapping mount
+                    && Trees.child(mount, "bind").get("selinux").orElse(null) instanceof Yaml option) {
+                String key = ProjectLabels.OfTarget.SELINUX.key(
+                        ValueReader.of(mount).text("target").orElse(""));
+                result = Trees.put(result, List.of("deploy", "labels", key), option);
+            }
+        }
+        return result;
     }
 
     /** Turns {@code expose} into a container label. */

@@ -2,8 +2,10 @@ package io.stackctl.diagnostic;
 
 import io.stackctl.yaml.Source;
 import io.stackctl.yaml.Span;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,6 +13,8 @@ import java.util.stream.Stream;
 public final class DiagnosticPrinter {
     /** The maximum number of diagnostics shown; more would scroll out of view. */
     private static final int MAX_SHOWN = 100;
+
+    private static final int MIN_GROUP_SIZE = 3;
 
     private final Palette palette;
 
@@ -23,11 +27,29 @@ public final class DiagnosticPrinter {
      * truncated, keeping errors first, with a line that counts the rest.
      */
     public String print(Diagnostics diagnostics) {
+        return print(diagnostics, Integer.MAX_VALUE);
+    }
+
+    /** Like {@link #print(Diagnostics)}, but of several diagnostics with the same code, only the first has its source excerpt. */
+    public String printGrouped(Diagnostics diagnostics) {
+        return print(diagnostics, MIN_GROUP_SIZE);
+    }
+
+    private String print(Diagnostics diagnostics, int minGroupSize) {
         StringBuilder out = new StringBuilder();
         int errors = diagnostics.errors().size();
         int warnings = diagnostics.warnings().size();
         List<Diagnostic> shown = shown(diagnostics.all(), errors);
-        shown.forEach(diagnostic -> out.append(print(diagnostic)).append('\n'));
+        for (Diagnostic diagnostic : shown) {
+            List<Diagnostic> group = shown.stream()
+                    .filter(other -> other.code() == diagnostic.code())
+                    .toList();
+            if (group.size() < minGroupSize) {
+                out.append(print(diagnostic)).append('\n');
+            } else if (group.getFirst().equals(diagnostic)) {
+                out.append(print(diagnostic)).append(repetitions(group)).append('\n');
+            }
+        }
         if (shown.size() < diagnostics.all().size()) {
             Diagnostics first = new Diagnostics(shown);
             String more = Stream.of(
@@ -43,6 +65,33 @@ public final class DiagnosticPrinter {
             out.append(palette.error(count(errors, "error"))).append(tail).append('\n');
         }
         return out.toString();
+    }
+
+    /** One line for each further text, with its positions. */
+    private String repetitions(List<Diagnostic> group) {
+        Diagnostic first = group.getFirst();
+        var positions = new LinkedHashMap<String, StringJoiner>();
+        for (Diagnostic other : group.subList(1, group.size())) {
+            String remedies =
+                    remedies(other).equals(remedies(first)) || remedies(other).isEmpty()
+                            ? ""
+                            : " (" + remedies(other) + ")";
+            String text = other.message().equals(first.message()) ? remedies : ": " + other.message() + remedies;
+            StringJoiner found =
+                    positions.computeIfAbsent(text, _ -> new StringJoiner(", ", " at ", "").setEmptyValue(""));
+            other.span().ifPresent(span -> found.add(span.toString()));
+        }
+        var out = new StringBuilder();
+        positions.forEach((text, found) -> out.append(" ".repeat(gutter(first)))
+                .append(palette.gutter("= "))
+                .append(Snippet.replaceControlCharacters("also" + found + text))
+                .append('\n'));
+        return out.toString();
+    }
+
+    private static String remedies(Diagnostic diagnostic) {
+        return Stream.concat(diagnostic.label().stream(), diagnostic.help().stream())
+                .collect(Collectors.joining("; "));
     }
 
     private static List<Diagnostic> shown(List<Diagnostic> all, int errors) {

@@ -79,4 +79,19 @@ class DiagnosticPrinterTest {
 
         assertThat(colored.replaceAll("\u001b\\[[0-9;]*m", "")).isEqualTo(printer.print(diagnostic));
     }
+
+    @Test
+    void repeatedDiagnosticsShareOneExcerptAndKeepTheirPlacesAndRemedies() {
+        var diagnostics = new Diagnostics(List.of(
+                Diagnostic.at(Span.at(SOURCE, 1, 1), Code.IGNORED_KEY, "a"),
+                Diagnostic.at(Span.at(SOURCE, 2, 1), Code.IGNORED_KEY, "a"),
+                Diagnostic.at(Span.at(SOURCE, 2, 3), Code.IGNORED_KEY, "a"),
+                Diagnostic.at(SPAN, Code.IGNORED_KEY, "b").withLabel("remove it")));
+
+        assertThat(printer.printGrouped(diagnostics))
+                .containsOnlyOnce("-->")
+                .contains(
+                        "= also at docker-compose.yml:2:1, docker-compose.yml:2:3\n",
+                        "= also at docker-compose.yml:3:5: b (remove it)\n");
+    }
 }

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
@@ -28,7 +29,7 @@ final class EndedSlots {
         }
         var slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
         return (int) slots.kept().stream()
-                .filter(place -> place.endedBy(when))
+                .filter(place -> RestartRules.isIdleSince(place, when))
                 .filter(place -> !(place.slot() instanceof Slot.OnNode(var node))
                         || state.nodes().get(node).filter(Node::takesNewTasks).isPresent())
                 .count();

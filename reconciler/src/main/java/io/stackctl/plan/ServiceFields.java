@@ -11,6 +11,7 @@ import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLabels;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -22,7 +23,8 @@ final class ServiceFields {
     static Fields of(ServiceSpec spec) {
         var fields = new Fields();
         ContainerFields.add(fields, spec.container());
-        fields.addInPlace("deploy.labels", spec.labels())
+        fields.addInPlace(
+                        "deploy.labels", ProjectLabels.withoutClientLabels(spec).labels())
                 .addInPlace("deploy.endpoint_mode", lower(spec.endpointMode()))
                 .addInPlace("x-drain", Fields.duration(spec.pace().drain()))
                 .addInPlace("x-progress-deadline", Fields.duration(spec.pace().progressDeadline()))

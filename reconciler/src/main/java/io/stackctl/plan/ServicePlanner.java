@@ -8,6 +8,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.release.Scaling;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLabels;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -93,7 +94,9 @@ final class ServicePlanner {
     private ServiceSpec withoutRespelling(ServiceSpec running, ServiceSpec wanted) {
         boolean respelled = draft.isStackPlan()
                 && !Images.equalIgnoringPlatforms(running, wanted)
-                && Images.equalIgnoringPlatforms(running.normalized(), wanted.normalized());
+                && Images.equalIgnoringPlatforms(
+                        ProjectLabels.comparableWith(wanted, running).normalized(),
+                        ProjectLabels.comparableWith(running, wanted).normalized());
         return respelled ? running : wanted;
     }
 

@@ -209,6 +209,7 @@ public final class StackPlanner {
         var warnings = new ArrayList<>(NetworkPlanner.warnings(draft));
         warnings.addAll(SharedNames.warnings(draft));
         warnings.addAll(ServiceWarnings.missingRestartPolicies(draft));
+        ServiceWarnings.otherProject(draft).ifPresent(warnings::add);
         warnings.addAll(StandbyWarnings.of(draft, after));
         warnings.addAll(StandbyRemovals.warnings(draft.state(), draft.changes));
         warnings.addAll(recurringWarnings(draft, after, placement));

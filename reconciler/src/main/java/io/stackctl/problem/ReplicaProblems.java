@@ -11,6 +11,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
@@ -242,6 +243,9 @@ final class ReplicaProblems {
         }
         if (isOnDownNode(task)) {
             return "its node is down";
+        }
+        if (RestartRules.isStoppedByClient(task)) {
+            return task.status().error().orElseThrow();
         }
         if (task.status().processExited()) {
             return "its process has exited, and its engine does not respond";

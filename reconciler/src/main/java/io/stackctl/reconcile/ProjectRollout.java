@@ -10,6 +10,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.ScaleUps;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
@@ -91,7 +92,7 @@ final class ProjectRollout {
             return false;
         }
         boolean createdBeforeRollout = place.newest().creationOrder().compareTo(rolling.startPosition()) < 0;
-        if (!createdBeforeRollout || !place.endedBy(rolling.startedAt())) {
+        if (!createdBeforeRollout || !RestartRules.isIdleSince(place, rolling.startedAt())) {
             return false;
         }
         Task ended = place.finalAttempt().orElse(place.newest());
@@ -105,6 +106,9 @@ final class ProjectRollout {
             for (Task task : place.tasks()) {
                 changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.REMOVE)));
             }
+        }
+        if (RestartRules.isStoppedByClient(place.newest())) {
+            changes.add(new Change.PutTask(TaskShutdown.begin(draft, place.newest(), Desired.SHUTDOWN)));
         }
         Optional<TaskId> after = Optional.of(place.newest().id());
         changes.add(new Change.PutTask(TaskFactory.create(draft, service, place.slot(), after)));

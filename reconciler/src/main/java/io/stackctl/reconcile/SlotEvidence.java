@@ -61,8 +61,9 @@ final class SlotEvidence {
         if (stage == Stage.DONE || serves) {
             return stage == Stage.DONE ? State.PROVEN : State.MONITORED;
         }
-        boolean hadItsChance =
-                stage != Stage.IN_WORK || !RolloutMonitor.createdByRollout(draft, service, rolling, task);
+        boolean hadItsChance = stage == Stage.FAILED_FOR_GOOD
+                || (stage == Stage.WATCHED && slot.wasAlreadyBroken())
+                || !RolloutMonitor.createdByRollout(draft, service, rolling, task);
         return hadItsChance ? State.FAILING : State.STARTING;
     }
 

@@ -34,7 +34,18 @@ record SlotRolloutState(SlotAvailability availability, Stage stage, Optional<Tas
 
     /** A replacement without a node gives way to the other slots, and passes the gate again before it gets one. */
     boolean usesParallelism() {
-        return stage == Stage.IN_WORK && !(lacksNode() && place().occupants().size() > 1);
+        return (stage == Stage.IN_WORK && !(lacksNode() && place().occupants().size() > 1))
+                || isStartingSinceEarlierRollout();
+    }
+
+    private boolean isStartingSinceEarlierRollout() {
+        Task task = availability.task();
+        return stage == Stage.WATCHED
+                && availability.countsAsFailure()
+                && task.after().isPresent()
+                && task.node().isPresent()
+                && task.attempts().total() == 0
+                && task.status().runningSince().isEmpty();
     }
 
     enum Stage {

@@ -14,6 +14,7 @@ import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
+import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -128,13 +129,15 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         if (overdue) {
             return new SlotRolloutState(availability, SlotRolloutState.Stage.FAILED_FOR_GOOD, failure);
         }
-        boolean betweenRuns =
-                task.awaitsNextRun(draft.now()) || SlotHealth.followsCompletedRun(draft.spec(service), place, task);
+        Rollout policy = RolloutMonitor.policy(draft, service, rolling);
+        boolean betweenRuns = task.awaitsNextRun(draft.now())
+                || SlotHealth.followsCompletedRun(draft.spec(service), place, task, policy.monitor());
         if (!hasOutdatedTask && betweenRuns) {
-            // The previous run succeeded. The update delay counts from its end, which is when this task was created.
-            var next = task.createdAt()
-                    .plus(RolloutMonitor.policy(draft, service, rolling).delay());
-            boolean delayElapsed = !created || hasPassed(draft, service, next);
+            // The update delay counts from the end of the first run, because it may be longer than any run.
+            List<Instant> ends = task.attempts().recent();
+            boolean delayElapsed = !created
+                    || ends.size() < task.attempts().total()
+                    || hasPassed(draft, service, ends.getFirst().plus(policy.delay()));
             return new SlotRolloutState(
                     availability, delayElapsed ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.IN_WORK, failure);
         }

@@ -4,6 +4,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
@@ -23,6 +24,18 @@ public final class RestartRules {
         return place.finalAttempt()
                 .filter(last -> allowsRestart(spec.restart(), spec.mode().job(), last))
                 .isPresent();
+    }
+
+    /** Whether nothing has run in a project's slot since that time, so that a deploy or a start gives it a new task. */
+    public static boolean isIdleSince(Place place, Instant time) {
+        return place.endedBy(time)
+                || (isStoppedByClient(place.newest())
+                        && !place.newest().status().at().isAfter(time));
+    }
+
+    /** Whether the task keeps its slot after {@code docker stop}. */
+    public static boolean isStoppedByClient(Task task) {
+        return task.alive() && task.occupiesSlot() && task.status().hasError(TaskError.Stopped.class);
     }
 
     /** Whether the task is a restart whose delay has not elapsed. */

@@ -26,7 +26,7 @@ public sealed interface ServiceVerdict {
     /** A task does not serve yet, or a job has not completed yet. */
     record Starting() implements ServiceVerdict {}
 
-    /** The task has ended and is not replaced, has become unhealthy, is overdue, or lacks a node, an address or its data. */
+    /** The task has ended and is not replaced, was stopped on its node, has become unhealthy, is overdue, or lacks a node, an address or its data. */
     record Blocked(Task task) implements ServiceVerdict {}
 
     /** {@code lastExit} is empty if the task history has dropped it. The slot may be serving at this moment. */
@@ -39,12 +39,15 @@ public sealed interface ServiceVerdict {
                 .toList();
         Slots slots = Slots.of(service, spec, Place.all(tasks), nodes);
         ServiceVerdict worst = slots.missing().isEmpty() ? new Idle() : new Starting();
+        boolean allDown = slots.kept().stream().allMatch(place -> isOnDownNode(currentTask(place), down));
         for (Place place : slots.kept()) {
             ServiceVerdict verdict = ofSlot(spec, place, now);
-            if (verdict instanceof Up && isOnDownNode(currentTask(place), down)) {
+            if ((verdict instanceof Up || verdict instanceof Starting)
+                    && SlotHealth.isLongRunning(spec)
+                    && isOnDownNode(currentTask(place), down)) {
                 verdict = new Blocked(currentTask(place));
             }
-            if (verdict.severity(now) > worst.severity(now) && isAwaited(place, nodes)) {
+            if (verdict.severity(now) > worst.severity(now) && (allDown || isAwaited(place, nodes))) {
                 worst = verdict;
             }
         }
@@ -78,7 +81,8 @@ public sealed interface ServiceVerdict {
         if (task.awaitsNextRun(now)) {
             return new Idle();
         }
-        boolean blocked = task.volumeWait().isPresent()
+        boolean blocked = RestartRules.isStoppedByClient(task)
+                || task.volumeWait().isPresent()
                 || task.waitsFor(WaitReason.Unschedulable.class)
                 || task.waitsFor(WaitReason.Network.class);
         return blocked ? new Blocked(task) : new Starting();

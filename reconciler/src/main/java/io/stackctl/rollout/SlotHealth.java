@@ -88,12 +88,13 @@ public final class SlotHealth {
     }
 
     /** Whether the task restarts a worker of its spec that ran past the monitor period and exited successfully. */
-    public static boolean followsCompletedRun(ServiceSpec spec, Place place, Task task) {
+    public static boolean followsCompletedRun(ServiceSpec spec, Place place, Task task, Duration monitor) {
         return task.attempts().total() > 0
                 && restarts(task) == 0
                 && isKeptRunning(spec)
                 && previousExit(place, task)
-                        .filter(exit -> exit.phase() == Phase.COMPLETE)
+                        .filter(exit ->
+                                exit.phase() == Phase.COMPLETE && lifetime(exit).compareTo(monitor) > 0)
                         .isPresent();
     }
 

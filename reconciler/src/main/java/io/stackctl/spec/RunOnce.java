@@ -14,6 +14,8 @@ public final class RunOnce {
 
     private static final String STACK_LABELS = "com.docker.stack.";
 
+    private static final String OWN_LABELS = "io.stackctl.";
+
     private RunOnce() {}
 
     /** The name of the service from which the spec was derived; empty for any other spec. */
@@ -21,10 +23,13 @@ public final class RunOnce {
         return Optional.ofNullable(spec.labels().get(SOURCE_LABEL));
     }
 
-    /** Keeps only the stack's labels, because a proxy that routes by labels must not find the one-off task. */
+    /** Keeps only the labels of the stack and of its files, because a proxy that routes by labels must not find the one-off task. */
     private static SortedMap<String, String> labels(ServiceSpec service, String name) {
         var labels = new TreeMap<>(service.labels());
-        labels.keySet().removeIf(key -> !key.startsWith(STACK_LABELS));
+        labels.keySet()
+                .removeIf(key -> !key.startsWith(STACK_LABELS)
+                        && !key.startsWith(OWN_LABELS + "client.")
+                        && !key.startsWith(OWN_LABELS + "file."));
         if (!name.equals(service.name())) {
             labels.put(SOURCE_LABEL, service.name());
         }

@@ -6,6 +6,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.volume.VolumeOperations;
 import java.time.Instant;
@@ -29,11 +30,11 @@ public final class FinalCopies {
                 && (node.hasAnnouncedShutdown() || node.description().engine().isEmpty());
     }
 
-    /** Whether a task may have a process that uses the volume. */
+    /** Whether a task may have a process, or be started again to have one, that uses the volume. */
     public static boolean mayBeInUse(ClusterState state, LocalVolume volume) {
         return VolumeOperations.tasks(state, volume.name(), volume::isOn)
-                .anyMatch(task ->
-                        task.desired() != Desired.READY && !task.status().processExited());
+                .anyMatch(task -> task.desired() != Desired.READY
+                        && (!task.status().processExited() || task.status().hasError(TaskError.Stopped.class)));
     }
 
     /** Since when nothing has written any of the group's volumes. */

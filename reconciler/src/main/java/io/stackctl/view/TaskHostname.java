@@ -4,6 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
+import io.stackctl.identity.ComposeIdentity;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Restart;
@@ -27,13 +28,14 @@ final class TaskHostname {
     private TaskHostname() {}
 
     /**
-     * Returns the hostname in lower case. Returns empty if the spec sets no {@code hostname}, or if its template fails
+     * Returns the hostname in lower case. Returns empty if the engine chooses it, or if its template fails
      * to expand, in which case the agent rejects the task.
      */
     static Optional<String> of(ClusterState state, Task task, ServiceSpec spec) {
         return spec.container()
                 .naming()
                 .hostname()
+                .or(() -> ComposeIdentity.defaultHostname(spec, task.slot()))
                 .filter(_ -> !isOneOff(spec))
                 .flatMap(text -> text.contains("{{")
                         ? task.node()

@@ -98,8 +98,9 @@ record ClusterRunner(LabCluster cluster, Path directory, ClientShell shell) impl
                 tool() { DOCKER_HOST="unix://$PWD/no-engine" '%s' "$@"; }
                 up() { tool up --project --resolve-image never "$@" >&2; }
                 only() { echo "--service=$1"; }
+                api() { docker --host 'unix://%s' "$@"; }
                 config() { tool config --project "$@"; }
-                """.formatted(Member.STACKCTL);
+                """.formatted(Member.STACKCTL, cluster.member(1).socket().resolveSibling("docker.sock"));
     }
 
     @Override

@@ -72,6 +72,7 @@ record ComposeRunner(Lab lab, Path directory, ClientShell shell) implements Proj
                 tool() { docker compose "$@"; }
                 up() { tool up --detach --wait "$@" >&2; }
                 only() { echo "$1"; }
+                api() { docker "$@"; }
                 config() { tool "$@" config; }
                 """;
     }

@@ -36,6 +36,50 @@ record DeliberateDifference(String topic, List<String> patterns) {
                     "Bound directories after `rm --volumes`",
                     "source / up without volumes / app records (in the data directory|beside the source): 1 2 [0-9 ]+ <> 18"));
 
+    /** For {@link ContainerParityTest}. */
+    static final List<DeliberateDifference> OF_PROJECT_CONTAINERS = List.of(
+            new DeliberateDifference(
+                    "Container and host names",
+                    "(Config.Hostname|env.HOSTNAME): ID <> shop-app-1",
+                    "Name: /shop-application <> /shop_app.1.ID",
+                    "NetworkSettings.Networks.shop_default.Aliases: .*"),
+            new DeliberateDifference(
+                    "Container labels",
+                    "Config.Labels.com.docker.compose.(config-hash|image|oneoff|project.config_files|project.working_dir): .* <> .none.",
+                    "Config.Labels.(com.docker.stack|com.docker.swarm|io.stackctl).*: .none. <> .*"),
+            new DeliberateDifference(
+                    "Container logs",
+                    "Config.AttachStd(out|err): true <> false",
+                    "HostConfig.LogConfig.Config.max-(file|size): .none. <> .*"),
+            new DeliberateDifference(
+                    "Sources of mounts",
+                    "HostConfig.Binds: .* <> .none.",
+                    "HostConfig.Mounts./(data|state|theme|private.conf).*: .none. <> .*",
+                    "(HostConfig.)?Mounts./.*.Source: .*",
+                    "Mounts./(data|theme).(Driver|Name|Propagation|Type): .*",
+                    "Mounts./.*.Mode: (rw <> z|ro <> .none.)"),
+            new DeliberateDifference(
+                    "Addresses and DNS",
+                    "HostConfig.Dns(Options)?: .none. <> .*",
+                    "(HostConfig.)?Mounts./etc/resolv.conf.*: .none. <> .*",
+                    "ResolvConfPath: .*",
+                    "resolver: nameserver 127.0.0.11 (.*) <> nameserver \\S+ \\1 attempts:5",
+                    "NetworkSettings.Networks.shop_default.(Gateway|IPAMConfig.IPv4Address|IPAddress|IPPrefixLen|MacAddress): .*",
+                    "hosts: (.*) \\S+ ID <> \\1 \\S+ shop-app-1"),
+            new DeliberateDifference(
+                    "Files outside volumes",
+                    "HostConfig.RestartPolicy.Name: always <> no",
+                    "RestartCount: 1 <> 0",
+                    "State.FinishedAt: TIME <> 0001.*"),
+            new DeliberateDifference(
+                    "Owners and modes of files",
+                    "access./(run/secrets/token|script): rw(x?) <> r\\2",
+                    "owner./(run/secrets/token|script): 1000:1000 (600 <> 0:0 444|755 <> 0:0 555)",
+                    "owner./private.conf: 1000:1000 600 <> 1000:0 600"));
+
+    /** These are in {@code docs/differences.md}. */
+    static final List<DeliberateDifference> OF_STACK_CONTAINERS = List.of(/*S*/ );
+
     DeliberateDifference(String topic, String... patterns) {
         this(topic, List.of(patterns));
     }

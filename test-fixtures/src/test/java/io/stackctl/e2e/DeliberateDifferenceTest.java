@@ -20,4 +20,15 @@ class DeliberateDifferenceTest {
                 .isNotEmpty()
                 .allSatisfy(topic -> assertThat(manual).contains("\n| " + topic + " |"));
     }
+
+    @Test
+    void theManualListsEveryDifferenceOfARunningContainer() throws IOException {
+        String projects = Files.readString(Path.of("..", "docs", "project-reference.md"));
+        String stacks = Files.readString(Path.of("..", "docs", "differences.md"));
+
+        assertThat(DeliberateDifference.OF_PROJECT_CONTAINERS)
+                .allMatch(difference -> projects.contains("\n| " + difference.topic() + " |"));
+        assertThat(DeliberateDifference.OF_STACK_CONTAINERS)
+                .allMatch(difference -> stacks.contains("\n| " + difference.topic() + " |"));
+    }
 }

@@ -2,6 +2,7 @@ package io.stackctl.e2e;
 
 import io.stackctl.fixtures.lab.Host;
 import io.stackctl.fixtures.lab.PackageLayer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -62,7 +63,7 @@ final class ProgramImages {
         if (shapes.isEmpty()) {
             return;
         }
-        var packages = PackageLayer.with("postgresql", "nginx", "redis-server", "python3-psycopg2");
+        var packages = packages();
         for (var image : all()) {
             var hosts = Stream.concat(
                             runners.stream().filter(_ -> mention(shapes, "image: " + image.name())),
@@ -79,6 +80,38 @@ final class ProgramImages {
                         .forEach(host -> DebianImage.importInto(host, archive, image.name(), image.instructions()));
             }
         }
+    }
+
+    /** Imports PostgreSQL, Traefik and RabbitMQ. */
+    static void loadServers(Host host) {
+        for (Image image : all()) {
+            if (image.name().matches("test/(postgres|traefik):1")) {
+                load(host, packages(), image);
+            }
+        }
+        load(
+                host,
+                PackageLayer.with("rabbitmq-server"),
+                new Image(
+                        "test/rabbitmq:1",
+                        List.of(
+                                "/usr/lib/erlang/erts-*/bin/beam.smp",
+                                "/usr/lib/erlang/erts-*/bin/epmd",
+                                "/usr/lib/erlang/lib/crypto-*/priv/lib/crypto.so"),
+                        "cp -a --parents /usr/lib/erlang /usr/lib/rabbitmq /image; mkdir -p /image/usr/bin /image/var/log/rabbitmq; ln -s /bin/env /image/usr/bin/",
+                        List.of(
+                                "ENV PATH=/bin:/usr/lib/erlang/bin:/usr/lib/rabbitmq/bin HOME=/var/lib/rabbitmq",
+                                "CMD [\"rabbitmq-server\"]")));
+    }
+
+    private static void load(Host host, PackageLayer packages, Image image) {
+        Path archive = DebianImage.archive(
+                host, packages, image.moreFiles(), image.programs().toArray(String[]::new));
+        DebianImage.importInto(host, archive, image.name(), image.instructions());
+    }
+
+    private static PackageLayer packages() {
+        return PackageLayer.with("postgresql", "nginx", "redis-server", "python3-psycopg2");
     }
 
     private static boolean mention(List<ProjectShape> shapes, String text) {

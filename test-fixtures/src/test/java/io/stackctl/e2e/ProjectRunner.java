@@ -1,5 +1,7 @@
 package io.stackctl.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.github.dockerjava.api.model.Container;
 import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.lab.Lab;
@@ -40,6 +42,17 @@ interface ProjectRunner {
 
     /** Defines the shell functions and variables with which a {@link CommandScenario} uses this tool's spellings. */
     String shellFunctions();
+
+    /** Runs shell commands that may use the {@link #shellFunctions}. */
+    default CliRun script(Path project, String commands) {
+        return shell().run(project, "sh -ec '" + (shellFunctions() + commands).replace("'", "'\\''") + "'");
+    }
+
+    default String output(Path project, String commands) {
+        CliRun run = script(project, commands);
+        assertThat(run.code()).as("%s: %s", commands, run.all()).isZero();
+        return run.out().strip();
+    }
 
     /** Whether the tool has noticed that at most this many of the project's containers run. Compose asks the engine itself. */
     default boolean hasNoticedExits(Path project, int running) {

@@ -6,6 +6,7 @@ import io.stackctl.node.agent.task.TaskContainer;
 import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.docker.image.Images;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,6 +49,26 @@ final class RunnerSignals implements EngineWatch.Listener {
                 .map(TaskRunner::container)
                 .filter(candidate -> candidate.hasId(container))
                 .forEach(TaskContainer::markTerminated);
+    }
+
+    @Override
+    public void stopped(String task) {
+        find(task).ifPresent(runner -> runner.manualStop().onStopped());
+    }
+
+    @Override
+    public void started(String task) {
+        find(task).ifPresent(runner -> {
+            runner.container().markStarted();
+            runner.manualStop().onStarted();
+        });
+    }
+
+    private Optional<TaskRunner> find(String task) {
+        return runners.get().stream()
+                .filter(runner ->
+                        runner.instructions().assignment().key().task().value().equals(task))
+                .findFirst();
     }
 
     @Override

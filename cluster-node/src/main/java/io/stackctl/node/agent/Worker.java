@@ -391,7 +391,7 @@ public final class Worker implements AutoCloseable {
                 .ifPresent(running -> running.runner().checkSoon());
     }
 
-    private synchronized List<TaskRunner> runners() {
+    public synchronized List<TaskRunner> runners() {
         return runners.values().stream().map(RunnerThread::runner).toList();
     }
 

@@ -1,6 +1,12 @@
 package io.stackctl.node.dataplane;
 
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.TaskAddress;
+import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.DnsHost;
 import io.stackctl.view.TaskAssignment;
 import java.util.ArrayList;
@@ -38,12 +44,30 @@ final class HealthGate {
         return List.copyOf(addresses);
     }
 
+    /** As in Compose, a project's task finds itself under its service's names, so that it can listen on them. */
+    Optional<List<Ipv4Address>> ownAddress(NetworkId id, String name) {
+        return client.filter(task -> ProjectLifecycle.applies(task.spec())
+                        && hasOneAddress(task.spec())
+                        && isNameOfOwnService(task, name))
+                .map(task -> task.addresses().stream()
+                        .filter(assigned -> assigned.network().equals(id))
+                        .map(TaskAddress::address)
+                        .toList());
+    }
+
+    /** With {@code dnsrr}, replicas find each other by the service's name. */
+    private static boolean hasOneAddress(ServiceSpec spec) {
+        return spec.endpointMode() == EndpointMode.VIP || spec.mode().equals(new Mode.Replicated(1));
+    }
+
     private boolean isTasksNameOfOwnService(TaskAssignment task, String name) {
-        return name.startsWith(TASKS_PREFIX)
-                && task.spec().networks().stream()
-                        .filter(attachment -> network.equals(Optional.of(attachment.network())))
-                        .anyMatch(attachment ->
-                                attachment.names(task.spec().name()).contains(name.substring(TASKS_PREFIX.length())));
+        return name.startsWith(TASKS_PREFIX) && isNameOfOwnService(task, name.substring(TASKS_PREFIX.length()));
+    }
+
+    private boolean isNameOfOwnService(TaskAssignment task, String name) {
+        return task.spec().networks().stream()
+                .filter(attachment -> network.equals(Optional.of(attachment.network())))
+                .anyMatch(attachment -> attachment.names(task.spec().name()).contains(name));
     }
 
     private void addStartingTasksOfOwnService(TaskAssignment task, SortedSet<Ipv4Address> addresses) {

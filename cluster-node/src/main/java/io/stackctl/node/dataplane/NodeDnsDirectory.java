@@ -91,7 +91,7 @@ final class NodeDnsDirectory implements Directory {
                 clientTask.map(key -> nodeState.tasks().get(key)));
         // A service name wins over a hostname, so that it always resolves to the virtual IP.
         return Optional.ofNullable(zone.get().names().get(scopedName))
-                .map(listed -> gate.resolveService(name, listed))
+                .map(listed -> gate.ownAddress(id, name).orElseGet(() -> gate.resolveService(name, listed)))
                 .or(() -> gate.resolveContainer(name, stack))
                 .map(all -> all.stream()
                         .filter(address -> isRoutable(id, address))

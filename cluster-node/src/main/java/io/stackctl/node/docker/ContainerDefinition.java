@@ -102,6 +102,8 @@ public record ContainerDefinition(
 
     /** A host file that is mounted at {@code target} in the container. */
     public record FileBind(Path source, String target, boolean readOnly) {
+        public static final String RESOLV_CONF = "/etc/resolv.conf";
+
         public FileBind(Path source, String target) {
             this(source, target, true);
         }

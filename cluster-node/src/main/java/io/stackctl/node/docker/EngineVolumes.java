@@ -27,7 +27,11 @@ public interface EngineVolumes {
 
     /** A container that mounts a volume. {@code running} includes paused and restarting containers. */
     record MountingContainer(
-            String id, String name, boolean isTask, boolean running, boolean ended, boolean readWrite) {}
+            String id, String name, boolean isTask, boolean running, boolean ended, boolean readWrite) {
+        public boolean isForeignWriter() {
+            return running && readWrite && !isTask;
+        }
+    }
 
     /** All volumes but the anonymous ones. */
     List<Volume> list() throws RuntimeFailure;

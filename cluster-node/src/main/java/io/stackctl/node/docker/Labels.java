@@ -1,5 +1,7 @@
 package io.stackctl.node.docker;
 
+import io.stackctl.identity.ComposeIdentity;
+import io.stackctl.spec.RunOnce;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.TaskAssignment;
 import io.stackctl.view.TaskPlaceholders;
@@ -47,6 +49,11 @@ public final class Labels {
      */
     public static SortedMap<String, String> of(TaskAssignment task, Owner owner) {
         var labels = new TreeMap<>(task.spec().container().labels());
+        if (RunOnce.source(task.spec()).isPresent()) {
+            // A proxy would route to the one-off task, or drop a route that two backends declare.
+            labels.keySet().removeIf(key -> !key.startsWith("io.stackctl.") && !key.startsWith("com.docker.stack."));
+        }
+        ComposeIdentity.labels(task.spec(), task.slot()).forEach(labels::putIfAbsent);
         labels.put("com.docker.swarm.task", "");
         labels.put("com.docker.swarm.task.id", task.key().task().value());
         labels.put("com.docker.swarm.task.name", containerName(task));

@@ -3,6 +3,7 @@ package io.stackctl.node.engineapi;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.docker.engine.BackupPauses;
 import io.stackctl.node.docker.mount.SocketMount;
 import io.stackctl.node.engineapi.calls.DaemonState;
@@ -118,6 +119,11 @@ public record ApiState(
     @Override
     public List<NetworkAssignment> assignedNetworks() {
         return membership.get().map(Membership::assignedNetworks).orElse(List.of());
+    }
+
+    @Override
+    public List<TaskRunner> taskRunners() {
+        return membership.get().map(Membership::taskRunners).orElse(List.of());
     }
 
     @Override

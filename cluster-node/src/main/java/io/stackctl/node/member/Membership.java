@@ -18,6 +18,7 @@ import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.agent.task.ClusterSockets;
 import io.stackctl.node.agent.task.Reporter;
+import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.InitializeCluster;
@@ -417,6 +418,10 @@ public final class Membership implements AutoCloseable {
     /** The networks in this node's desired state. */
     public List<NetworkAssignment> assignedNetworks() {
         return worker.networks();
+    }
+
+    public List<TaskRunner> taskRunners() {
+        return worker.runners();
     }
 
     public NodeIdentity identity() {

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
  */
 final class LegacyTaskText {
     private static final String VOLUME = "waiting for its data: ";
+    private static final String STOPPED = "stopped by ";
     private static final String CANNOT_STOP = "cannot stop its container: ";
     private static final String STOPPED_UNHEALTHY = "dockerexec: unhealthy container";
 
@@ -75,6 +76,9 @@ final class LegacyTaskText {
         }
         if (text.startsWith(CANNOT_STOP)) {
             return new TaskError.CannotStop(text.substring(CANNOT_STOP.length()));
+        }
+        if (text.startsWith(STOPPED)) {
+            return new TaskError.Stopped(text.substring(STOPPED.length()));
         }
         Matcher unhealthy = UNHEALTHY.matcher(text);
         if (unhealthy.matches()) {

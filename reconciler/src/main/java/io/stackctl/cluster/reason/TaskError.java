@@ -14,6 +14,9 @@ public sealed interface TaskError {
     /** The agent stopped the container because it failed its health check. The detail is the check's output. */
     record StoppedUnhealthy(int exitCode, String detail) implements TaskError {}
 
+    /** A Docker client has stopped a project's container. The detail begins with its name. */
+    record Stopped(String detail) implements TaskError {}
+
     /** The process failed on its own. */
     record Exited(int exitCode, String detail) implements TaskError {}
 
@@ -39,6 +42,7 @@ public sealed interface TaskError {
             case Unhealthy _ -> join("unhealthy", detail());
             case StoppedUnhealthy(int code, var _) -> join(exit(code) + ": dockerexec: unhealthy container", detail());
             case Exited(int code, var _) -> join(exit(code), detail());
+            case Stopped _ -> "stopped by " + detail();
             case Other _, Untyped _ -> detail();
         };
     }
@@ -48,7 +52,7 @@ public sealed interface TaskError {
         return switch (decoded()) {
             case StoppedUnhealthy(int code, var _) -> "exit " + code + ": unhealthy";
             case Exited(int code, var detail) -> join("exit " + code, detail);
-            case MissingVolume _, CannotStop _, Unhealthy _, Other _, Untyped _ -> text();
+            case MissingVolume _, CannotStop _, Unhealthy _, Stopped _, Other _, Untyped _ -> text();
         };
     }
 
@@ -59,6 +63,7 @@ public sealed interface TaskError {
             case Unhealthy _ -> new Unhealthy(detail);
             case StoppedUnhealthy(int code, var _) -> new StoppedUnhealthy(code, detail);
             case Exited(int code, var _) -> new Exited(code, detail);
+            case Stopped _ -> new Stopped(detail);
             case Other _ -> new Other(detail);
             case Untyped _ -> new Untyped(detail);
         };

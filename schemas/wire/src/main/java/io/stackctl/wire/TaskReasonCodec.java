@@ -84,6 +84,7 @@ final class TaskReasonCodec {
             case TaskError.Unhealthy _ -> message.setUnhealthy(true);
             case TaskError.StoppedUnhealthy stopped -> message.setStoppedUnhealthy(stopped.exitCode());
             case TaskError.Exited exited -> message.setExited(exited.exitCode());
+            case TaskError.Stopped _ -> message.setStopped(true);
             case TaskError.Other _ -> message.setOther(true);
         }
         status.setTypedError(
@@ -105,6 +106,7 @@ final class TaskReasonCodec {
             case UNHEALTHY -> new TaskError.Unhealthy(detail);
             case STOPPED_UNHEALTHY -> new TaskError.StoppedUnhealthy(message.getStoppedUnhealthy(), detail);
             case EXITED -> new TaskError.Exited(message.getExited(), detail);
+            case STOPPED -> new TaskError.Stopped(detail);
             case OTHER -> new TaskError.Other(detail);
         };
     }

@@ -107,6 +107,7 @@ public final class ProjectBinds {
                 }
             }
         }
+        resolved.values().forEach(this::warnOfIgnoredOwner);
         var mountPoints = new TreeMap<Path, Map<String, Boolean>>();
         var binds = stack.services().stream()
                 .map(spec -> new ServiceBinds(spec, declaredMounts(spec), paths, resolved, names, ownerBySyncedVolume))
@@ -121,6 +122,16 @@ public final class ProjectBinds {
                 List.copyOf(largeUploads),
                 listing(resolver.warnings(resolved, bound)),
                 diagnostics.toDiagnostics());
+    }
+
+    private void warnOfIgnoredOwner(Resolved bind) {
+        if (bind.outcome() instanceof Outcome.NodePath || bind.outcome() instanceof Outcome.NodeDirectory) {
+            bind.source().mounts().stream()
+                    .flatMap(mount -> mount.project().flatMap(Mount.ProjectBind::owner).stream())
+                    .forEach(owner -> diagnostics.add(Diagnostic.at(
+                                    owner.span(), Code.IGNORED_KEY, "`x-owner` has no effect on a path on the node")
+                            .withLabel("run `chown` there")));
+        }
     }
 
     private void warnOfLocalFiles(Resolved bind, String reason) {

@@ -11,6 +11,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.spec.project.SourceLabel;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class ServiceBinds {
     private final List<MountSpec> mounts = new ArrayList<>();
     private final List<FileReference> configs;
     private final TreeMap<String, String> labels;
+    private final TreeMap<String, String> serviceLabels;
 
     /** The target of every mount, and whether it is a directory. */
     private final TreeMap<Path, Boolean> targets = new TreeMap<>();
@@ -56,6 +58,7 @@ final class ServiceBinds {
         this.resolved = resolved;
         this.names = names;
         this.configs = new ArrayList<>(spec.container().configs());
+        this.serviceLabels = new TreeMap<>(spec.labels());
         this.labels = new TreeMap<>(spec.container().labels());
         for (var mount : spec.container().mounts()) {
             if (BindSources.isAbsoluteUnixPath(mount.target())) {
@@ -139,8 +142,9 @@ final class ServiceBinds {
         }
         configs.sort(Comparator.comparing(FileReference::name).thenComparing(FileReference::target));
         var container = spec.container();
-        return HostDirectories.declare(spec.withContainer(
-                container.withMounts(mounts).withLabels(labels).withFiles(container.secrets(), configs)));
+        return HostDirectories.declare(spec.withLabels(serviceLabels)
+                .withContainer(
+                        container.withMounts(mounts).withLabels(labels).withFiles(container.secrets(), configs)));
     }
 
     private SortedMap<Path, Boolean> targetsBelow(Path outer) {
@@ -154,10 +158,13 @@ final class ServiceBinds {
             case Outcome.Upload _ -> {
                 int mode = mount.readOnly() ? ArchiveConfigs.READ_ONLY : ArchiveConfigs.WRITABLE;
                 configs.add(reference(bind.source(), mount.target(), owner(mount), mode));
+                if (inheritsLocalOwner(mount)) {
+                    LocalAccess.describeUpload(bind.source().path(), mount, serviceLabels);
+                }
                 addInnerVolumes(mount, bind);
             }
             case Outcome.Volume _ -> {
-                addVolume(bind, mount.target(), mount.readOnly());
+                addVolume(bind, mount.target(), mount);
                 addInnerVolumes(mount, bind);
             }
             case Outcome.NodeDirectory() -> addNodePath(mount, bind.source(), true);
@@ -179,7 +186,7 @@ final class ServiceBinds {
                 var target = target(mount)
                         .resolve(outer.path().relativize(inner.source().path()));
                 if (innerTargets.stream().noneMatch(target::startsWith)) {
-                    addVolume(inner, target.toString(), mount.readOnly());
+                    addVolume(inner, target.toString(), mount);
                     targets.put(target, isDirectory(inner));
                 }
             }
@@ -221,11 +228,17 @@ final class ServiceBinds {
      * Adds a volume mount. If the volume receives no project files, the engine initializes it from the image, which
      * gives it the owner that the program expects.
      */
-    private void addVolume(Resolved bind, String target, boolean readOnly) {
+    private void addVolume(Resolved bind, String target, MountSpec mount) {
+        boolean readOnly = mount.readOnly();
         var source = bind.volumeRoot();
         var owner = ownerBySyncedVolume.get(source.path());
         if (owner != null) {
             configs.add(reference(source, target, owner, ArchiveConfigs.SYNCED));
+        }
+        if (owner == null && hasNumericOwner(mount)) {
+            serviceLabels.put(ProjectLabels.OfTarget.OWNER.key(target), owner(mount));
+        } else if (owner == null || owner.isEmpty()) {
+            describeLocalSource(bind, target, mount);
         }
         var volumeLabels = new TreeMap<>(Map.of(
                 Namespace.LABEL,
@@ -245,6 +258,26 @@ final class ServiceBinds {
                 bind.subpath(),
                 volumeLabels,
                 Optional.empty()));
+    }
+
+    /** The label must be present in any case, because it also keeps the owner of files that the volume already has. */
+    private void describeLocalSource(Resolved bind, String target, MountSpec mount) {
+        if (inheritsLocalOwner(mount) || mount.readOnly()) {
+            LocalAccess.describeVolume(bind.volumeRoot().path(), target, serviceLabels);
+        } else {
+            serviceLabels.put(ProjectLabels.OfTarget.LOCAL_OWNER.key(target), "0:0");
+        }
+    }
+
+    /** Without these capabilities, root could not use another user's files. */
+    private boolean inheritsLocalOwner(MountSpec mount) {
+        return !hasNumericOwner(mount)
+                && spec.container().privileges().capabilitiesDropped().stream()
+                        .noneMatch(name -> name.equals("ALL") || name.endsWith("DAC_OVERRIDE"));
+    }
+
+    private boolean hasNumericOwner(MountSpec mount) {
+        return owner(mount).matches("[0-9]{1,9}(:.*)?");
     }
 
     private String owner(MountSpec mount) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Knows which files Git tracks and ignores. It reads Git's files directly, so the result is the same on a CI runner without Git, and
@@ -20,6 +21,8 @@ import java.util.TreeSet;
 final class WorkTree {
     private static final String GIT = ".git";
     private static final int MAX_TEXT_BYTES = 1 << 20;
+    private static final Pattern REMOTE_NAME =
+            Pattern.compile("(?m)^\\[remote \"origin\"]\\s+url = \\S*[/:]([\\w.-]+?)(?:\\.git)?/?$");
     private static final int SHA1_BYTES = 20;
     private static final int SHA256_BYTES = 32;
 
@@ -29,6 +32,8 @@ final class WorkTree {
     private final List<IgnorePattern> infoExcludePatterns;
     private final Map<Path, List<IgnorePattern>> patterns = new HashMap<>();
     private final Map<Path, Boolean> ignoredDirectories = new HashMap<>();
+
+    private final Map<Path, WorkTree> treesByDirectory = new HashMap<>();
 
     private WorkTree(Path root, Optional<NavigableSet<String>> index, List<IgnorePattern> infoExcludePatterns) {
         this.root = root;
@@ -42,22 +47,63 @@ final class WorkTree {
      * directory itself is the root.
      */
     static WorkTree containing(Path directory) {
-        for (var root = directory; root != null; root = root.getParent()) {
-            var git = root.resolve(GIT);
-            if (Files.exists(git)) {
-                var gitDirectory = Files.isDirectory(git)
-                        ? git
-                        : root.resolve(text(git).strip().replaceFirst("^gitdir: ", ""));
-                var common = gitDirectory.resolve(
-                        text(gitDirectory.resolve("commondir")).strip());
-                int hash = text(common.resolve("config")).contains("objectformat = sha256") ? SHA256_BYTES : SHA1_BYTES;
-                return new WorkTree(
-                        root,
-                        GitIndex.read(gitDirectory.resolve("index"), hash),
-                        patterns(common.resolve("info/exclude")));
+        Path root = repositoryRoot(directory).orElse(null);
+        if (root == null) {
+            return new WorkTree(directory, Optional.of(new TreeSet<>()), List.of());
+        }
+        Path common = commonDirectory(root);
+        int hash = text(common.resolve("config")).contains("objectformat = sha256") ? SHA256_BYTES : SHA1_BYTES;
+        return new WorkTree(
+                root,
+                GitIndex.read(gitDirectory(root).resolve("index"), hash),
+                patterns(common.resolve("info/exclude")));
+    }
+
+    /** Names the directory alike in every clone of its repository. Only the last part of the URL is used, because the rest may have a password. */
+    static String origin(Path directory) {
+        return repositoryRoot(directory)
+                .flatMap(root -> REMOTE_NAME
+                        .matcher(text(commonDirectory(root).resolve("config")))
+                        .results()
+                        .findFirst()
+                        .map(name -> name.group(1) + "/" + root.relativize(directory)))
+                .orElse(directory.toString());
+    }
+
+    private static Optional<Path> repositoryRoot(Path directory) {
+        for (Path root = directory; root != null; root = root.getParent()) {
+            if (Files.exists(root.resolve(GIT))) {
+                return Optional.of(root);
             }
         }
-        return new WorkTree(directory, Optional.of(new TreeSet<>()), List.of());
+        return Optional.empty();
+    }
+
+    private static Path gitDirectory(Path root) {
+        Path git = root.resolve(GIT);
+        return Files.isDirectory(git) ? git : root.resolve(text(git).strip().replaceFirst("^gitdir: ", ""));
+    }
+
+    private static Path commonDirectory(Path root) {
+        return gitDirectory(root)
+                .resolve(text(gitDirectory(root).resolve("commondir")).strip());
+    }
+
+    /** The submodule that contains the path, or else this tree. */
+    private WorkTree treeOf(Path path) {
+        Path directory = path.getParent();
+        if (directory == null || directory.equals(root) || !directory.startsWith(root)) {
+            return this;
+        }
+        WorkTree tree = treesByDirectory.get(directory);
+        if (tree == null) {
+            WorkTree outer = treeOf(directory);
+            tree = outer.tracksItself(directory) && Files.exists(directory.resolve(GIT))
+                    ? containing(directory)
+                    : outer;
+            treesByDirectory.put(directory, tree);
+        }
+        return tree;
     }
 
     Path root() {
@@ -71,6 +117,10 @@ final class WorkTree {
 
     /** Whether the path is a tracked file or contains one. */
     boolean tracks(Path path) {
+        return treeOf(path).tracksItself(path);
+    }
+
+    private boolean tracksItself(Path path) {
         if (!path.startsWith(root) || path.equals(root)) {
             return path.equals(root) && !tracked.isEmpty();
         }
@@ -92,7 +142,7 @@ final class WorkTree {
     }
 
     boolean ignores(Path path) {
-        return !tracks(path) && matches(path, Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS));
+        return !tracks(path) && treeOf(path).matches(path, Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS));
     }
 
     private boolean matches(Path path, boolean directory) {

@@ -299,8 +299,8 @@ final class ComposeInput {
 
     private <T> T requireValid(Optional<T> result, Diagnostics diagnostics) throws CommandException {
         DiagnosticAnnotations.report(context, diagnostics.withoutNotes());
-        String text =
-                new DiagnosticPrinter(context.color() ? Palette.ANSI : Palette.PLAIN).print(diagnostics.withoutNotes());
+        String text = new DiagnosticPrinter(context.color() ? Palette.ANSI : Palette.PLAIN)
+                .printGrouped(diagnostics.withoutNotes());
         notes.addAll(diagnostics.notes());
         if (result.isEmpty() || diagnostics.hasErrors()) {
             throw CommandException.coloredError(text.stripTrailing());

@@ -2,6 +2,7 @@ package io.stackctl.cli.compose;
 
 import io.stackctl.cli.binds.DeployedBinds;
 import io.stackctl.cli.binds.ProjectBinds;
+import io.stackctl.cli.binds.ProjectOrigin;
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ManagerFormats;
@@ -22,6 +23,7 @@ import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.standby.rules.StandbyLeases;
 import java.nio.file.Path;
@@ -135,7 +137,8 @@ public final class StackInput {
 
         var converted = files.convert(stack, file);
         var honoredKeyNotes = files.honoredKeyNotes();
-        var deployed = isProject() ? fetchDeployedBinds(context, stack, file) : DeployedBinds.NONE;
+        Target target = isProject() ? fetchTarget(context, stack, file) : new Target(0, DeployedBinds.NONE);
+        DeployedBinds deployed = target.binds();
         var binds = files.resolveBinds(file, converted.stack().orElseThrow(), deployed);
         var notes = new ArrayList<>(binds.listing());
         var wholeStack = binds.stack().orElseThrow();
@@ -145,6 +148,10 @@ public final class StackInput {
             notes.add("WARNING: anonymous volumes are not kept until every manager is upgraded");
         }
 
+        if (isProject()) {
+            wholeStack = withProjectLabels(
+                    wholeStack, file, Path.of(files.fileNames().getFirst()), target.format());
+        }
         var spec = selection.apply(wholeStack);
         var secrets = contents(converted.secrets());
         secrets.keySet().retainAll(spec.secrets().stream().map(SecretSpec::name).toList());
@@ -179,6 +186,17 @@ public final class StackInput {
         var locator = new ViolationLocator(stack, file.tree());
         return new PreparedDeploy(
                 request, wholeStack, fileToBuild, largeUploads, notes, honoredKeyNotes, locations, locator);
+    }
+
+    /** Older managers would take the labels for a change. */
+    private static StackSpec withProjectLabels(StackSpec stack, ComposeFile file, Path firstFile, int format) {
+        return Feature.PROJECT_LABELS.existsIn(format)
+                ? ProjectOrigin.label(
+                        stack,
+                        file,
+                        firstFile.toAbsolutePath().resolveSibling("").normalize())
+                : stack.withServices(
+                        stack.services().stream().map(ProjectLabels::withoutAny).toList());
     }
 
     private static boolean declaresAnonymousVolumes(StackSpec stack) {
@@ -248,30 +266,37 @@ public final class StackInput {
                 .orElse(Feature.ARCHIVE_SYNC.format());
     }
 
-    private static DeployedBinds fetchDeployedBinds(CommandContext context, String stack, ComposeFile file)
+    /** {@code format} is that of the oldest manager. */
+    private record Target(int format, DeployedBinds binds) {}
+
+    private static Target fetchTarget(CommandContext context, String stack, ComposeFile file)
             throws CommandException, ClusterException, InterruptedException {
         try (var client = context.connect()) {
             int format = lowestManagerFormat(client);
-            boolean supportsSync = Feature.ARCHIVE_SYNC.existsIn(format);
-            var volumes = new TreeMap<String, Map<String, String>>();
-            // Managers that are too old to support --project may be unable to list volumes.
-            if (!ProjectBinds.hasBinds(file) || !Feature.ARCHIVES.existsIn(format)) {
-                return new DeployedBinds(volumes, List.of(), supportsSync);
+            return new Target(format, fetchDeployedBinds(client, format, stack, file));
+        }
+    }
+
+    private static DeployedBinds fetchDeployedBinds(ClusterClient client, int format, String stack, ComposeFile file)
+            throws ClusterException, InterruptedException {
+        boolean supportsSync = Feature.ARCHIVE_SYNC.existsIn(format);
+        var volumes = new TreeMap<String, Map<String, String>>();
+        // Managers that are too old to support --project may be unable to list volumes.
+        if (!ProjectBinds.hasBinds(file) || !Feature.ARCHIVES.existsIn(format)) {
+            return new DeployedBinds(volumes, List.of(), supportsSync);
+        }
+        for (var volume : client.volumes().list(List.of(), false).volumes()) {
+            var labels = new TreeMap<String, String>();
+            volume.copies().forEach(copy -> labels.putAll(copy.labels()));
+            volumes.put(volume.name(), labels);
+        }
+        try {
+            return new DeployedBinds(volumes, client.revisions().describe(stack).services(), supportsSync);
+        } catch (ClusterException failure) {
+            if (failure.reason() != ClusterException.Reason.NOT_FOUND) {
+                throw failure;
             }
-            for (var volume : client.volumes().list(List.of(), false).volumes()) {
-                var labels = new TreeMap<String, String>();
-                volume.copies().forEach(copy -> labels.putAll(copy.labels()));
-                volumes.put(volume.name(), labels);
-            }
-            try {
-                return new DeployedBinds(
-                        volumes, client.revisions().describe(stack).services(), supportsSync);
-            } catch (ClusterException failure) {
-                if (failure.reason() != ClusterException.Reason.NOT_FOUND) {
-                    throw failure;
-                }
-                return new DeployedBinds(volumes, List.of(), supportsSync);
-            }
+            return new DeployedBinds(volumes, List.of(), supportsSync);
         }
     }
 

@@ -83,7 +83,7 @@ public final class ValidateCommand implements Callable<Integer> {
                 input.bindNotes().forEach(context::printNotice);
                 if (!diagnostics.all().isEmpty()) {
                     var printer = new DiagnosticPrinter(context.color() ? Palette.ANSI : Palette.PLAIN);
-                    context.printColoredNotice(printer.print(diagnostics).stripTrailing());
+                    context.printColoredNotice(printer.printGrouped(diagnostics).stripTrailing());
                 }
             }
             case "lines" -> {

@@ -12,6 +12,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskWarning;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
 import java.time.Duration;
@@ -250,6 +251,9 @@ public final class TaskRows {
                 .filter(node -> node.status().state() == Node.State.DOWN && task.alive());
         if (down.isPresent()) {
             return "Unknown (node down) " + Cells.lowercaseAgo(down.get().updatedAt(), options.now());
+        }
+        if (RestartRules.isStoppedByClient(task)) {
+            return "Stopped " + Cells.lowercaseAgo(task.status().at(), options.now());
         }
         if (task.status().processExited() && task.alive() && task.stopFailure().isEmpty()) {
             return "Unknown (engine down) " + Cells.lowercaseAgo(task.status().at(), options.now());

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
@@ -225,7 +226,13 @@ public record ServiceHealth(
                 return placementProblem(Level.WARNING).or(this::lastRunProblem);
             }
             Level level = outageLevel();
-            return placementProblem(level)
+            return newest(RestartRules::isStoppedByClient)
+                    .map(task -> withoutTask(
+                                    Level.WARNING,
+                                    State.STOPPED,
+                                    label(task) + ": " + task.status().error().orElseThrow())
+                            .withSince(task.status().at()))
+                    .or(() -> placementProblem(level))
                     .or(() -> stopProblem(level))
                     .or(() -> failureProblem(level))
                     .or(() -> healthCheckProblem(level));

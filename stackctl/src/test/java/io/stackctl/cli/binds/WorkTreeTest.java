@@ -94,4 +94,27 @@ class WorkTreeTest {
         assertThat(GitIndex.read(directory.resolve(".git/index"), 20).orElseThrow())
                 .containsExactly("other/", "site/index.html");
     }
+
+    @Test
+    void aSubmoduleHasItsOwnIndexAndIgnoreRules() throws Exception {
+        new TestProject(directory).run("sh", "-ec", """
+        git init -q; echo dist/ >.gitignore; git init -q theme; cd theme
+        mkdir dist; touch dist/app.css dist/app.map; echo '*.map' >.gitignore
+        git add .; git -c user.name=test -c user.email=test@example.com commit -qm theme
+        cd ..; git add . 2>/dev/null
+        """);
+        WorkTree tree = WorkTree.containing(directory);
+
+        assertThat(tree.ignores(directory.resolve("theme/dist"))).isFalse();
+        assertThat(tree.ignores(directory.resolve("theme/dist/app.css"))).isFalse();
+        assertThat(tree.ignores(directory.resolve("theme/dist/app.map"))).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"git@example.com:team/shop.git", "https://user:password@example.com/team/shop"})
+    void everyCloneHasTheSameOrigin(String url) throws Exception {
+        new TestProject(directory).run("sh", "-ec", "git init -q; git remote add origin " + url);
+
+        assertThat(WorkTree.origin(directory.resolve("docker"))).isEqualTo("shop/docker");
+    }
 }

@@ -41,6 +41,7 @@ public final class DeployOwnsItsTasks implements Invariant {
     public void expect(World world, StackPlan plan) {
         List<Task> alive = history.tasks().stream().filter(Task::alive).toList();
         boolean atRest = history.isSettled()
+                && world.agents.keySet().stream().noneMatch(world::down)
                 && alive.stream().allMatch(task -> ServiceHistory.serves(task) && !mustMove(world, task))
                 && history.tasks().stream()
                         .allMatch(task -> task.status().at().plusSeconds(15).isBefore(world.now));

@@ -1,5 +1,6 @@
 package io.stackctl.simulation.invariant;
 
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
@@ -34,7 +35,9 @@ final class MonitorKept implements Invariant {
         var policy = rolling.direction() == Progress.Direction.BACK ? spec.rollback() : spec.update();
         for (var task : world.state.tasks().of(service.id())) {
             Violation.unless(
-                    !made(service, rolling, task) || watched(world, policy, task),
+                    !made(service, rolling, task)
+                            || watched(world, policy, task)
+                            || followsMonitoredRun(world, policy, task),
                     "%s finished %s before the monitor period of this task ended: %s",
                     service.name(),
                     rolling,
@@ -57,5 +60,20 @@ final class MonitorKept implements Invariant {
                         .runningSince()
                         .map(since -> !world.now.isBefore(since.plus(policy.monitor())))
                         .orElse(false);
+    }
+
+    /** A worker's earlier run in the slot lasted for the monitor period and succeeded. */
+    private static boolean followsMonitoredRun(World world, Rollout policy, Task task) {
+        return world.state
+                .tasks()
+                .of(task.service())
+                .values()
+                .filter(run -> run.phase() == Phase.COMPLETE
+                        && run.slot().equals(task.slot())
+                        && run.version().equals(task.version()))
+                .anyMatch(run -> run.status()
+                        .runningSince()
+                        .filter(since -> !run.status().at().isBefore(since.plus(policy.monitor())))
+                        .isPresent());
     }
 }

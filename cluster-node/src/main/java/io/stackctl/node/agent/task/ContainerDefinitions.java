@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.task;
 
+import io.stackctl.identity.ComposeIdentity;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.ContainerDefinition.Endpoint;
 import io.stackctl.node.docker.ContainerDefinition.FileBind;
@@ -12,6 +13,7 @@ import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NetworkAttachment;
+import io.stackctl.spec.RunOnce;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.TaskAssignment;
 import java.util.ArrayList;
@@ -53,7 +55,9 @@ public final class ContainerDefinitions {
                 spec,
                 Labels.of(task, owner),
                 environment(task, template),
-                hostname.isPresent() ? Optional.of(template.expand(hostname.get())) : hostname,
+                hostname.isPresent()
+                        ? Optional.of(template.expand(hostname.get()))
+                        : ComposeIdentity.defaultHostname(spec, task.slot()),
                 mounts(task, template),
                 files,
                 networking(task, networks));
@@ -63,6 +67,10 @@ public final class ContainerDefinitions {
     private static List<String> environment(TaskAssignment task, TaskTemplate template) throws RuntimeFailure {
         var environment = new ArrayList<String>();
         for (var variable : task.spec().container().command().environment()) {
+            if (RunOnce.source(task.spec()).isPresent() && variable.startsWith("VIRTUAL_HOST=")) {
+                // nginx-proxy would send the service's requests to the one-off task.
+                continue;
+            }
             int valueStart = variable.indexOf('=') + 1;
             environment.add(variable.substring(0, valueStart) + template.expand(variable.substring(valueStart)));
         }

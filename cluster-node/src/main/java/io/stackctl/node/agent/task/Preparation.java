@@ -8,9 +8,11 @@ import io.stackctl.node.docker.FileOwners;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.docker.image.Images;
+import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.docker.mount.SecretFiles.PlacementResult;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.archive.ArchiveConfigs;
@@ -23,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Prepares a task's networks, image and files, and creates its container. Every step is idempotent. */
 final class Preparation {
@@ -90,8 +93,10 @@ final class Preparation {
         if (waitsForRunningState || modes.isEmpty()) {
             return new Progress.WaitingForNamespaces();
         }
-        var resolvConf = resolvConf(task, networks);
-        var files = fileOwners(context, task).remap(task.files());
+        Optional<FileBind> sharedResolvConf = sharedResolvConf(task);
+        Optional<String> resolvConf =
+                sharedResolvConf.isPresent() || mountsResolvConf(task) ? Optional.empty() : resolvConf(task, networks);
+        var files = new ProjectAccess(context, task).files();
         var template = new TaskTemplate(task, context.owner().node(), context.runtime()::describe);
         var contents = new TaskFiles(task, template, context.contents()::find);
         var placed = context.files()
@@ -104,7 +109,13 @@ final class Preparation {
         return switch (placed) {
             case PlacementResult.Missing(var file) ->
                 new Progress.Waiting("waiting for the content of " + describe(file));
-            case PlacementResult.Ready(var binds) -> {
+            case PlacementResult.Ready(var own) -> {
+                boolean readOnlyRoot = task.spec().container().privileges().readOnlyRoot();
+                List<FileBind> binds = Stream.concat(own.stream(), sharedResolvConf.stream())
+                        .map(bind -> readOnlyRoot && bind.target().equals(FileBind.RESOLV_CONF)
+                                ? new FileBind(bind.source(), bind.target())
+                                : bind)
+                        .toList();
                 var permit = queue.await(task);
                 if (permit.isEmpty()) {
                     yield new Progress.Waiting(StartQueue.WAITING);
@@ -114,6 +125,21 @@ final class Preparation {
                 }
             }
         };
+    }
+
+    private static boolean mountsResolvConf(TaskAssignment task) {
+        return Stream.concat(
+                        task.spec().container().mounts().stream().map(MountSpec::target),
+                        task.files().stream().map(SecretFiles::target))
+                .anyMatch(FileBind.RESOLV_CONF::equals);
+    }
+
+    /** The file of the task whose network this one joins, so that it sees what a VPN client writes there. */
+    private Optional<FileBind> sharedResolvConf(TaskAssignment task) {
+        return context.namespaces()
+                .owner(task, SharedNamespaces.Kind.NETWORK)
+                .filter(owner -> !owner.key().equals(task.key()) && !mountsResolvConf(task))
+                .flatMap(owner -> context.files().resolvConf(owner.key().task().value()));
     }
 
     /** A task in another task's network namespace resolves names as that task does. */
@@ -237,7 +263,14 @@ final class Preparation {
         }
 
         try {
-            return context.runtime().create(ProjectVolumes.withSubpaths(context, definition));
+            var access = new ProjectAccess(context, task);
+            List<MountSpec.Volume> empty = access.emptyDataDirectories();
+            Created created = context.runtime().create(ProjectVolumes.withSubpaths(context, definition));
+            var warnings = new ArrayList<>(created.warnings());
+            for (MountSpec.Volume mount : empty) {
+                access.initialize(mount).ifPresent(warnings::add);
+            }
+            return new Created(created.container(), warnings);
         } catch (RuntimeFailure failure) {
             if (failure.copiedIntoFileSubpath()) {
                 throw new RuntimeFailure(

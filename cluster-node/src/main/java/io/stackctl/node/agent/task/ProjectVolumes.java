@@ -186,6 +186,10 @@ final class ProjectVolumes {
             var reference = file.reference();
             var owner = new PinnedFile.Owner(
                     Integer.parseUnsignedInt(reference.uid()), Integer.parseUnsignedInt(reference.gid()));
+            Optional<PinnedFile.Owner> local = new ProjectAccess(context, task).localOwner(mount);
+            if (local.isPresent()) {
+                owner = ProjectSync.lastOwner(volume, local.get(), owner);
+            }
             ProjectSync.apply(volume, content.toArray(), context.contents().layers(), owner);
         });
     }

@@ -57,6 +57,11 @@ final class RunningContainerCheck {
             return NextStep.ON_SIGNAL;
         }
         taskContainer.unpauseAfterTimeout(container);
+        if (tracker.status().hasError(TaskError.Stopped.class)) {
+            // As in Compose, a container that was started again gets traffic at once.
+            tracker.setStatus(Statuses.withMessage(
+                    statusWith(container), now(), tracker.status().activity(), Optional.empty()));
+        }
         return isStarting() ? continueStart(task, container) : checkHealth(task, container);
     }
 

@@ -97,6 +97,12 @@ public final class Statuses {
                 before, at, "task: its container was disconnected from network " + network, Optional.of(exitCode));
     }
 
+    /** The task keeps its slot and its container, which can be started again. */
+    static Status stoppedBy(Status before, String caller, Instant at) {
+        var error = new TaskError.Stopped(caller + "; continue with `docker start` or `stackctl start`");
+        return waiting(before, at, before.activity(), Optional.of(error), true);
+    }
+
     /** The task's container no longer exists. */
     static Status removed(Status before, Desired desired, Instant at) {
         return desired.compareTo(Desired.SHUTDOWN) >= 0

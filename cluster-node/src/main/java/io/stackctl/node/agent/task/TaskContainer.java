@@ -26,6 +26,7 @@ public final class TaskContainer {
     private final ContainerStop stop;
     private volatile Optional<String> id;
     private volatile boolean terminated;
+    private boolean stoppedByAgent;
     private Optional<Duration> pausedSince = Optional.empty();
 
     /** The host's uptime when this daemon last saw the container before its exit. */
@@ -49,6 +50,18 @@ public final class TaskContainer {
     /** Records that a client of the engine, such as {@code docker stop}, told the container to terminate. */
     public void markTerminated() {
         terminated = true;
+    }
+
+    public void markStarted() {
+        terminated = false;
+    }
+
+    boolean wasSignaled() {
+        return terminated;
+    }
+
+    boolean wasStoppedByAgent() {
+        return stoppedByAgent;
     }
 
     /**
@@ -170,6 +183,7 @@ public final class TaskContainer {
 
     /** Stops the container with the task's grace period and returns its exit code. */
     int stop(TaskAssignment task, ContainerState container) throws RuntimeFailure {
+        stoppedByAgent = true;
         stop.run(container, task.spec().container().stopGrace());
         return context.runtime()
                 .inspect(container.container())

@@ -5,6 +5,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.node.agent.stream.RunStream;
 import io.stackctl.node.agent.task.Inbox.Instructions;
@@ -13,6 +14,8 @@ import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +49,7 @@ public final class TaskRunner implements Runnable {
     private final StartQueue queue;
     private final TaskHooks hooks;
     private final TaskVolumes volumes;
+    private final ManualStop manualStop;
     private final boolean newOnNode;
     private boolean adopted;
     private volatile boolean mayBeRunning;
@@ -72,6 +76,7 @@ public final class TaskRunner implements Runnable {
         this.preparation = new Preparation(context, inbox::signal);
         this.outage = new EngineOutage(context.processes(), context.leases().clock(), newOnNode);
         this.taskContainer = new TaskContainer(context, recorded.flatMap(Status::container));
+        this.manualStop = new ManualStop(context.files().stopRecord(key.task().value()));
         this.starter = new ContainerStart(context, outage);
         this.attached = AttachedStart.of(context, instructions.assignment(), inbox::signal);
         this.hooks = new TaskHooks(context, inbox::signal);
@@ -99,6 +104,10 @@ public final class TaskRunner implements Runnable {
 
     public boolean mayBeRunning() {
         return mayBeRunning;
+    }
+
+    public ManualStop manualStop() {
+        return manualStop;
     }
 
     public TaskContainer container() {
@@ -303,13 +312,34 @@ public final class TaskRunner implements Runnable {
                 if (attached.isPresent()) {
                     attached.get().checkRunning(instructions.assignment(), container);
                 }
+                if (ProjectLifecycle.applies(instructions.assignment().spec())) {
+                    manualStop.forget();
+                }
                 yield runningCheck.run(instructions.assignment(), container);
             }
-            case EXITED, DEAD -> {
-                tracker.setStatus(taskContainer.exitStatus(key, tracker.status(), container, inbox.hostState()));
-                yield NextStep.ON_SIGNAL;
-            }
+            case EXITED, DEAD -> handleExit(instructions.assignment(), container);
         };
+    }
+
+    private NextStep handleExit(TaskAssignment task, ContainerState container) throws RuntimeFailure {
+        Status ended = taskContainer.exitStatus(key, tracker.status(), container, inbox.hostState());
+        boolean mayBeManual = ProjectLifecycle.applies(task.spec())
+                && SlotHealth.isLongRunning(task.spec())
+                && ended.phase() != Phase.ORPHANED
+                && container.condition() == Condition.EXITED
+                && !taskContainer.wasStoppedByAgent();
+        Optional<String> caller = mayBeManual ? manualStop.stoppedBy() : Optional.empty();
+        if (caller.isPresent()) {
+            if (!tracker.status().hasError(TaskError.Stopped.class)) {
+                tracker.setStatus(Statuses.stoppedBy(tracker.status(), caller.get(), now()));
+            }
+            return tracker.isBlocked() ? NextStep.NOW : NextStep.ON_SIGNAL;
+        }
+        if (mayBeManual && taskContainer.wasSignaled() && manualStop.awaitsEvent()) {
+            return NextStep.onSignalOrAfter(ManualStop.EVENT_DELAY);
+        }
+        tracker.setStatus(ended);
+        return NextStep.ON_SIGNAL;
     }
 
     private NextStep start(TaskAssignment task, ContainerState container) throws RuntimeFailure, InterruptedException {
@@ -328,6 +358,7 @@ public final class TaskRunner implements Runnable {
             inbox.setWakeOnEveryDesiredState(true);
             return waitWithMessage("waiting for the project's files");
         }
+        volumes.warnOfOtherWriters(task);
         writeProjectFiles(task);
         Optional<String> hookWait = hooks.beforeStart(task, container);
         if (hookWait.isPresent()) {

@@ -1,9 +1,11 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.view.TaskAssignment;
 import io.stackctl.volume.VolumeCondition;
+import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeNames;
 import java.util.Optional;
 
@@ -23,6 +25,21 @@ record TaskVolumes(TaskRunnerContext context, TaskStatusTracker tracker) {
             tracker.setError(Optional.empty());
         }
         return false;
+    }
+
+    /** A deploy checks this too, but tasks also start without one. */
+    void warnOfOtherWriters(TaskAssignment task) throws RuntimeFailure {
+        Optional<EngineVolumes> engine = context.runtime().volumes();
+        for (VolumeMount mount : VolumeMount.of(task.spec(), task.slot())) {
+            if (engine.isPresent() && !mount.readOnly()) {
+                engine.get().mountingContainers(mount.name()).stream()
+                        .filter(EngineVolumes.MountingContainer::isForeignWriter)
+                        .forEach(other -> tracker.setWarning(
+                                "container " + other.name() + " was also writing to volume " + mount.name()
+                                        + " when this task started",
+                                true));
+            }
+        }
     }
 
     /** Called when the task's container starts, and when a restarted daemon finds that it has already started. */

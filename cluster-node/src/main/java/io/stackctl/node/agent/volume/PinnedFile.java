@@ -139,7 +139,7 @@ public final class PinnedFile implements AutoCloseable {
         return new Owner((int) Files.getAttribute(path(), "unix:uid"), (int) Files.getAttribute(path(), "unix:gid"));
     }
 
-    void setOwner(Owner owner) throws IOException {
+    public void setOwner(Owner owner) throws IOException {
         Files.setAttribute(path(), "unix:uid", owner.uid());
         Files.setAttribute(path(), "unix:gid", owner.gid());
     }
@@ -149,7 +149,7 @@ public final class PinnedFile implements AutoCloseable {
     }
 
     /** Sets the mode of a file or directory. Does nothing for a symbolic link, which has no mode. */
-    void setMode(int mode) throws IOException {
+    public void setMode(int mode) throws IOException {
         if (isDirectory() || isRegular()) {
             Files.setAttribute(path(), "unix:mode", mode);
         }

@@ -37,6 +37,21 @@ public final class ProjectSync {
         apply(volume, archive, StoredArchive.Layers.NONE, owner);
     }
 
+    /** The owner of the project's files in the volume: {@code ofNewVolume} if it is empty, and {@code otherwise} if it has none of them. */
+    public static Owner lastOwner(VolumeWriter volume, Owner ofNewVolume, Owner otherwise)
+            throws IOException, InvalidArchive {
+        if (volume.root().list().isEmpty()) {
+            return ofNewVolume;
+        }
+        try (var directory = volume.directory(SyncJournal.NAME, true)) {
+            return new SyncJournal(directory)
+                    .versions().stream()
+                            .flatMap(version -> version.owner().stream())
+                            .findFirst()
+                            .orElse(otherwise);
+        }
+    }
+
     /**
      * Syncs the volume to the archive's files. This is idempotent: after an interruption, a sync to this or any other
      * version completes the work.

@@ -51,6 +51,7 @@ final class DeployCalls {
         var bindWarnings = checkBinds(message, stack, () -> decoded.request().preview(publisher.state()));
         volumes.requireExternalVolumes(stack.services());
         var discovered = volumes.find(stack.services());
+        var writerWarnings = volumes.checkOtherWriters(stack.services());
         var before = publisher.state();
         var notes = discovered.notes(before);
         var deployed =
@@ -63,6 +64,7 @@ final class DeployCalls {
                 .addAllWarnings(ports.firewallWarnings(stack.services()))
                 .addAllWarnings(bindWarnings)
                 .addAllWarnings(notes)
+                .addAllWarnings(writerWarnings)
                 .build();
     }
 
@@ -71,6 +73,7 @@ final class DeployCalls {
         new DetachmentWait(publisher).beforeDeploying(stack);
         volumes.requireExternalVolumes(stack.services());
         var discovered = volumes.find(stack.services());
+        var writerWarnings = volumes.checkOtherWriters(stack.services());
         var state = publisher.state();
         var planned = DeployReplies.preview(message, discovered.applyLocations(state), digests);
         var plan = planned.toBuilder()
@@ -93,6 +96,7 @@ final class DeployCalls {
                         .addAllWarnings(ports.firewallWarnings(stack.services()))
                         .addAllWarnings(findings.missingOnSomeNodes())
                         .addAllWarnings(discovered.notes(state))
+                        .addAllWarnings(writerWarnings)
                         .build()
                 : plan;
     }

@@ -14,6 +14,9 @@ public interface VolumeSurvey {
     /** Refuses a project's services if they begin to mount an external volume that no node has. */
     void requireExternalVolumes(List<ServiceSpec> services) throws StatusException;
 
+    /** Refuses or warns if containers outside the cluster write to the services' volumes. Returns the warnings. */
+    List<String> checkOtherWriters(List<ServiceSpec> services) throws StatusException;
+
     /**
      * Omits the data loss warnings for discarded anonymous volumes that are empty. {@code before} is the cluster state
      * before the plan is applied.

@@ -3,6 +3,9 @@ package io.stackctl.node.docker.container;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.ContainerDefinition.FileBind;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLabels;
+import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,7 +18,8 @@ final class MountRequest {
         var mounts = host.putArray("Mounts");
         for (var mount : definition.mounts()) {
             switch (mount) {
-                case MountSpec.Bind bind -> bind(host, mounts, bind);
+                case MountSpec.Bind bind ->
+                    bind(host, mounts, bind, selinux ? relabeling(definition.spec(), bind) : Optional.empty());
                 case MountSpec.Volume volume -> volume(mounts, volume);
                 case MountSpec.Tmpfs tmpfs -> tmpfs(mounts, tmpfs);
                 case MountSpec.NamedPipe pipe -> mount(mounts, "npipe", pipe).put("Source", pipe.source());
@@ -25,7 +29,8 @@ final class MountRequest {
             if (selinux && canRelabel(file)) {
                 // Only the short syntax ({@code HostConfig.Binds}) can make the engine apply a private SELinux label.
                 host.withArrayProperty("Binds")
-                        .add(file.source() + ":" + file.target() + (file.readOnly() ? ":ro,Z" : ":rw,Z"));
+                        .add(file.source() + ":" + file.target() + (file.readOnly() ? ":ro," : ":rw,")
+                                + (isShared(file) ? "z" : "Z"));
                 continue;
             }
             mounts.addObject()
@@ -44,6 +49,19 @@ final class MountRequest {
         return !file.source().toString().contains(":") && !file.target().contains(":");
     }
 
+    /** Relabeling changes the host's files, so a scoped role may ask for it only where it may write. */
+    private static Optional<String> relabeling(ServiceSpec spec, MountSpec.Bind bind) {
+        return ProjectLabels.OfTarget.SELINUX
+                .of(spec, bind.target())
+                .filter(option -> option.equalsIgnoreCase("z")
+                        && (!bind.readOnly() || spec.submitted().scope().isEmpty()));
+    }
+
+    /** The containers that join a task's network use its resolv.conf. */
+    private static boolean isShared(FileBind file) {
+        return file.target().equals(FileBind.RESOLV_CONF);
+    }
+
     private static ObjectNode mount(ArrayNode mounts, String type, MountSpec mount) {
         return mounts.addObject()
                 .put("Type", type)
@@ -55,11 +73,12 @@ final class MountRequest {
      * Uses the short syntax ({@code HostConfig.Binds}) if a missing source must be created, because that works on every engine
      * version. A path that contains a colon cannot be expressed in it and uses {@code HostConfig.Mounts}.
      */
-    private static void bind(ObjectNode host, ArrayNode mounts, MountSpec.Bind bind) {
+    private static void bind(ObjectNode host, ArrayNode mounts, MountSpec.Bind bind, Optional<String> relabeling) {
         boolean colon = bind.source().contains(":") || bind.target().contains(":");
-        if (bind.createSource() && !colon) {
+        if ((bind.createSource() || relabeling.isPresent()) && !colon) {
             var options = (bind.readOnly() ? "ro" : "rw")
-                    + bind.propagation().map(mode -> "," + mode).orElse("");
+                    + bind.propagation().map(mode -> "," + mode).orElse("")
+                    + relabeling.map(mode -> "," + mode).orElse("");
             host.withArrayProperty("Binds").add(bind.source() + ":" + bind.target() + ":" + options);
             return;
         }

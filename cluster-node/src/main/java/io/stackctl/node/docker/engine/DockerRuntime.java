@@ -443,6 +443,7 @@ public final class DockerRuntime implements ContainerRuntime {
         List.of(
                         "start",
                         "die",
+                        "stop",
                         "health_status",
                         "destroy",
                         "kill",

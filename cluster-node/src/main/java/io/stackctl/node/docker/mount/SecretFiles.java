@@ -36,6 +36,8 @@ import java.util.function.Predicate;
  * clears them, and they are recreated for new containers.
  */
 public final class SecretFiles {
+    private static final String DNS_DIRECTORY = "dns";
+
     private final Path root;
     private final UnpackedArchives archives;
     private final MemoryMount memory;
@@ -135,18 +137,36 @@ public final class SecretFiles {
             binds.add(new FileBind(path, target(file), !(archive && ArchiveConfigs.isWritable(file.reference()))));
         }
         if (resolvConf.isPresent()) {
-            var path = directory.resolve("resolv.conf");
-            if (!Files.exists(path)) {
-                write(
-                        path,
-                        resolvConf.get().getBytes(StandardCharsets.UTF_8),
-                        (int) Files.getAttribute(root, "unix:uid"),
-                        (int) Files.getAttribute(root, "unix:gid"),
-                        0444);
-            }
-            binds.add(new FileBind(path, "/etc/resolv.conf"));
+            binds.add(writeResolvConf(task, resolvConf.get()));
         }
         return new PlacementResult.Ready(binds);
+    }
+
+    /** The container can write to the file, so it gets a tmpfs of its own, and cannot use up the space for other tasks' secrets. */
+    private FileBind writeResolvConf(String task, String text) throws IOException {
+        if (resolvConf(task).isEmpty()) {
+            Path directory = root.resolve(task).resolve(DNS_DIRECTORY);
+            archives.remove(directory);
+            memory.mount(Files.createDirectory(directory));
+            write(
+                    directory.resolve("resolv.conf"),
+                    text.getBytes(StandardCharsets.UTF_8),
+                    (int) Files.getAttribute(root, "unix:uid"),
+                    (int) Files.getAttribute(root, "unix:gid"),
+                    0644);
+        }
+        return resolvConf(task).orElseThrow();
+    }
+
+    public Optional<FileBind> resolvConf(String task) {
+        return Optional.of(root.resolve(task).resolve(DNS_DIRECTORY).resolve("resolv.conf"))
+                .filter(Files::exists)
+                .map(path -> new FileBind(path, FileBind.RESOLV_CONF, false));
+    }
+
+    /** The file that says who has stopped the task's container. Like the others, it survives a restart of the daemon but not of the host. */
+    public Path stopRecord(String task) {
+        return root.resolve(task).resolve("stopped-by");
     }
 
     public SubpathMounts subpaths(String task) {

@@ -27,11 +27,14 @@ import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusRequest;
 import io.stackctl.wire.proto.LabelContentRequest;
+import io.stackctl.wire.proto.OperateRequest;
+import io.stackctl.wire.proto.OperationsGrpc;
 import io.stackctl.wire.proto.ProblemKind;
 import io.stackctl.wire.proto.RemoveContentsReply;
 import io.stackctl.wire.proto.RemoveContentsRequest;
 import io.stackctl.wire.proto.RemoveNodeRequest;
 import io.stackctl.wire.proto.RollbackServiceRequest;
+import io.stackctl.wire.proto.ServiceOperationMessage;
 import io.stackctl.wire.proto.ServiceOptionsMessage;
 import io.stackctl.wire.proto.UpdateNodeReply;
 import io.stackctl.wire.proto.UpdateNodeRequest;
@@ -178,6 +181,18 @@ public final class ControlChanges implements Changes {
                 throw Refusals.of(code, result.getError());
             }
         }
+    }
+
+    @Override
+    public void startService(String id) throws ApiException, InterruptedException {
+        var request = OperateRequest.newBuilder()
+                .setRequestId(newRequestId())
+                .setOperation(ServiceOperationMessage.SERVICE_OPERATION_START)
+                .addNames(id)
+                .build();
+        var _ = call(control -> OperationsGrpc.newBlockingStub(daemon)
+                .withDeadline(control.getCallOptions().getDeadline())
+                .operate(request));
     }
 
     @Override

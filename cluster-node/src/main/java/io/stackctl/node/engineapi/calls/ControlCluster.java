@@ -4,6 +4,7 @@ import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.engineapi.swarm.ApiException;
 import io.stackctl.node.engineapi.swarm.Cluster;
 import io.stackctl.node.engineapi.swarm.LocalNode;
@@ -92,6 +93,11 @@ public final class ControlCluster implements Cluster {
     @Override
     public List<NetworkAssignment> assignedNetworks() {
         return daemon.assignedNetworks();
+    }
+
+    @Override
+    public List<TaskRunner> taskRunners() {
+        return daemon.taskRunners();
     }
 
     @Override

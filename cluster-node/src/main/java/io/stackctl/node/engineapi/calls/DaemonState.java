@@ -3,6 +3,7 @@ package io.stackctl.node.engineapi.calls;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.engineapi.swarm.LocalNode;
 import io.stackctl.view.NetworkAssignment;
 import java.time.Duration;
@@ -31,6 +32,8 @@ public interface DaemonState {
 
     /** Returns the networks in this node's desired state. */
     List<NetworkAssignment> assignedNetworks();
+
+    List<TaskRunner> taskRunners();
 
     /** Whether this node is a manager that currently knows a leader. Contacts no other node. */
     boolean knowsLeader();

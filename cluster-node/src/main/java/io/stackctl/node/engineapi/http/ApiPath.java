@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -37,6 +38,20 @@ public record ApiPath(Optional<String> version, List<String> segments, Map<Strin
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
+    }
+
+    /** The container that the path names, unless it asks to remove or rename it. */
+    Optional<String> container() {
+        return segments.size() > 2
+                        && !segments.getLast().equals("rename")
+                        && segments.getFirst().equals("containers")
+                ? Optional.of(segments.get(1))
+                : Optional.empty();
+    }
+
+    /** Returns a request target for another container. */
+    public static String withContainer(String target, String container) {
+        return target.replaceFirst("/containers/[^/]+", Matcher.quoteReplacement("/containers/" + container));
     }
 
     private static Optional<String> version(String segment) {

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param target the path and query, as the client sent them
  * @param remote whether the client is on another host
  */
-public record ApiRequest(String method, String target, ApiPath path, HttpHeaders headers, Bytes body, boolean remote) {
+public record ApiRequest(
+        String method, String target, ApiPath path, HttpHeaders headers, Bytes body, boolean remote, String caller) {
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
     }

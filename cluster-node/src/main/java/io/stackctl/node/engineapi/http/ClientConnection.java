@@ -26,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A client connection. Reads requests one at a time and dispatches each to a local endpoint or to the engine. */
 final class ClientConnection extends ChannelInboundHandlerAdapter {
+    private static final int CONTAINER_ID_LENGTH = 64;
+
     private final ApiServerContext server;
     private final DuplexChannel channel;
     private final Optional<DockerApiGate> gate;
@@ -137,10 +139,37 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             refuse(400, "the request path is malformed");
             return;
         }
-        server.endpoints()
-                .find(request.method().name(), path.get())
+        path.get()
+                .container()
+                .filter(name -> name.length() != CONTAINER_ID_LENGTH)
                 .ifPresentOrElse(
-                        endpoint -> handleLocally(new LocalExchange(this, request, path.get(), endpoint)),
+                        name -> {
+                            Thread.ofVirtual().name("docker-api").start(() -> resolveAndDispatch(request, name));
+                        },
+                        () -> dispatch(request, path.get()));
+    }
+
+    /** Nothing is read from the client meanwhile. */
+    private void resolveAndDispatch(HttpRequest request, String container) {
+        try {
+            server.endpoints()
+                    .containerName(container)
+                    .ifPresent(name -> request.setUri(ApiPath.withContainer(request.uri(), name)));
+        } catch (RuntimeException failure) {
+            report(failure);
+        }
+        channel.eventLoop().execute(() -> {
+            if (channel.isActive()) {
+                dispatch(request, ApiPath.of(request.uri()).orElseThrow());
+            }
+        });
+    }
+
+    private void dispatch(HttpRequest request, ApiPath path) {
+        server.endpoints()
+                .find(request.method().name(), path)
+                .ifPresentOrElse(
+                        endpoint -> handleLocally(new LocalExchange(this, request, path, endpoint)),
                         () -> proxy(new EngineExchange(server, this, request, Optional.empty())));
     }
 

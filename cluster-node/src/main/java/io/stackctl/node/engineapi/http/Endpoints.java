@@ -11,4 +11,9 @@ public interface Endpoints {
 
     /** Finds the endpoint for a request. If empty, the request is streamed to the engine as it arrives. */
     Optional<Endpoint> find(String method, ApiPath path);
+
+    /** Returns the engine's name for a container that the client may know by another. May block. */
+    default Optional<String> containerName(String name) {
+        return Optional.empty();
+    }
 }

@@ -96,7 +96,8 @@ final class LocalExchange implements Exchange {
                     path,
                     request.headers(),
                     Bytes.of(body.toByteArray()),
-                    client.isRemote());
+                    client.isRemote(),
+                    client.caller());
             switch (endpoint.handle(apiRequest)) {
                 case ApiResponse.Buffered buffered -> write(buffered);
                 case ApiResponse.Streamed streamed -> write(streamed);

@@ -42,6 +42,9 @@ public interface Changes {
     /** Returns warnings for the client. */
     List<String> rollbackService(String id) throws ApiException, InterruptedException;
 
+    /** Starts the ended tasks of a project's service. */
+    void startService(String id) throws ApiException, InterruptedException;
+
     void removeService(String id, Optional<String> stack) throws ApiException, InterruptedException;
 
     /** Creates a secret or config, depending on {@code kind}, and returns its ID. */

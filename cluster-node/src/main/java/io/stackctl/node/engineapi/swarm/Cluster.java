@@ -1,6 +1,7 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.view.NetworkAssignment;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,9 @@ public interface Cluster {
 
     /** Returns the networks that should exist on this node, as last received from a manager. */
     List<NetworkAssignment> assignedNetworks();
+
+    /** Returns the runners of this node's tasks, including those that have ended. */
+    List<TaskRunner> taskRunners();
 
     /**
      * Fails as {@link #state} does on a worker or without a leader. A write needs no other check, because the leader

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 public final class SwarmEndpoints implements Endpoints {
     private final LocalEngine engine;
     private final List<Group> groups;
+    private final ProjectContainers projects;
 
     /** A group of related endpoints. */
     interface Group {
@@ -35,7 +36,9 @@ public final class SwarmEndpoints implements Endpoints {
             Cluster cluster, Changes changes, SwarmChanges swarm, Logs logs, LocalEngine engine, BackupPauses pauses) {
         this.engine = engine;
         var networks = new NetworkResolver(cluster, engine);
+        this.projects = new ProjectContainers(cluster, changes, engine);
         this.groups = List.of(
+                projects,
                 new ObjectCalls(cluster),
                 new SystemCalls(cluster, engine),
                 new NetworkCalls(cluster, changes, engine, networks),
@@ -60,6 +63,11 @@ public final class SwarmEndpoints implements Endpoints {
                 .flatMap(group -> group.find(method, path.segments()).stream())
                 .findFirst()
                 .map(call -> request -> handle(call, request));
+    }
+
+    @Override
+    public Optional<String> containerName(String name) {
+        return projects.resolve(name);
     }
 
     private ApiResponse handle(Call call, ApiRequest request) throws InterruptedException {

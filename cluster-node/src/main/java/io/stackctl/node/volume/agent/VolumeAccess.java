@@ -24,6 +24,7 @@ import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -38,7 +39,22 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
      */
     private static final Duration SIZE_TIMEOUT = Duration.ofSeconds(8);
 
+    private void listWriters(List<String> names) throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
+        for (String name : names) {
+            var users = name.startsWith("/") ? engine.bindingContainers(name) : engine.mountingContainers(name);
+            var message = EngineVolumeMessage.newBuilder().setName(name);
+            users.stream()
+                    .filter(EngineVolumes.MountingContainer::isForeignWriter)
+                    .forEach(user -> message.addContainers(user.name()));
+            send(ExecOutput.newBuilder().setVolume(message));
+        }
+    }
+
     void list(VolumeQuery query) throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
+        if (query.getWriters()) {
+            listWriters(query.getNamesList());
+            return;
+        }
         var deadline = Deadline.after(SIZE_TIMEOUT);
         var volumes = new ArrayList<>(engine.list());
         for (var name : query.getNamesList()) {

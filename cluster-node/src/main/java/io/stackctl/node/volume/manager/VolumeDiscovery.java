@@ -15,6 +15,7 @@ import io.stackctl.policy.SpecPolicy;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeAdoption;
 import io.stackctl.volume.VolumeAdoption.EngineVolumeState;
+import io.stackctl.volume.VolumeMount;
 import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.VolumeQuery;
@@ -64,6 +65,21 @@ public final class VolumeDiscovery implements VolumeSurvey {
                 .filter(spec -> !ExternalVolumes.unconfirmed(state, spec).isEmpty())
                 .toList();
         ExternalVolumes.require(state, permittedServices(state, candidates), nodes);
+    }
+
+    /** The result names containers, so it is limited to the services that the caller may deploy. */
+    @Override
+    public List<String> checkOtherWriters(List<ServiceSpec> services) throws StatusException {
+        var state = publisher.state();
+        var grant = Principal.current().grant();
+        return ForeignWriters.check(
+                state,
+                services.stream()
+                        .filter(VolumeMount::any)
+                        .filter(spec -> grant.role() == Grant.Role.ADMIN
+                                || new SpecPolicy(grant).check(state, spec).isEmpty())
+                        .toList(),
+                nodes);
     }
 
     @Override

@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Sends volume commands to the nodes. */
 public final class VolumeNodes {
@@ -246,6 +247,10 @@ public final class VolumeNodes {
     }
 
     QueryResults queryAllNodes(VolumeQuery query, Duration timeout) {
+        return queryNodes(_ -> true, query, timeout);
+    }
+
+    QueryResults queryNodes(Predicate<NodeId> selected, VolumeQuery query, Duration timeout) {
         var results = new QueryResults(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
         var deadline = Deadline.after(timeout);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -253,6 +258,7 @@ public final class VolumeNodes {
                     .state()
                     .nodes()
                     .keys()
+                    .filter(selected)
                     .forEach(node -> threads.execute(() -> query(node, query, deadline, results)));
         }
         return results;

@@ -63,8 +63,8 @@ class SecretFilesTest {
         assertThat(Files.getAttribute(directory, "unix:mode")).isEqualTo(0040700);
         assertThat(Files.getAttribute(directory.resolve("t1"), "unix:mode")).isEqualTo(0040700);
         assertThat(Files.getAttribute(directory.resolve("t1/0"), "unix:mode")).isEqualTo(0100400);
-        assertThat(Files.getAttribute(directory.resolve("t1/resolv.conf"), "unix:mode"))
-                .isEqualTo(0100444);
+        assertThat(Files.getAttribute(directory.resolve("t1/dns/resolv.conf"), "unix:mode"))
+                .isEqualTo(0100644);
     }
 
     @Test

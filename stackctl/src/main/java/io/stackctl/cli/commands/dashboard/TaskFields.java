@@ -12,6 +12,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.inspect.Fields;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.template.Value;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -183,6 +184,9 @@ final class TaskFields {
                 .map(nodes::get)
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .isPresent();
+        if (!down && RestartRules.isStoppedByClient(task)) {
+            return DisplayState.WAITING;
+        }
         if (down || (task.status().processExited() && task.stopFailure().isEmpty())) {
             return DisplayState.UNKNOWN;
         }

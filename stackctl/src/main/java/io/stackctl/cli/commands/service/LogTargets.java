@@ -3,6 +3,7 @@ package io.stackctl.cli.commands.service;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cluster.Task;
 import io.stackctl.diagnostic.Suggestion;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -42,7 +43,8 @@ record LogTargets(String stack, List<String> servicesOrTasks) {
         if (known.contains(target)) {
             return new LogTargets(target, List.of());
         }
-        for (var service : client.tasks(Optional.empty(), List.of()).services()) {
+        var services = client.tasks(Optional.empty(), List.of()).services();
+        for (var service : services) {
             known.add(service.name());
             if (service.tasks().stream().anyMatch(task -> task.id().value().startsWith(target))) {
                 return new LogTargets("", targets);
@@ -54,6 +56,11 @@ record LogTargets(String stack, List<String> servicesOrTasks) {
             if (!taskIds.isEmpty()) {
                 return new LogTargets("", taskIds);
             }
+        }
+        List<Task> named = RunningTask.byContainerName(services, target);
+        if (!named.isEmpty()) {
+            return new LogTargets(
+                    "", named.stream().map(task -> task.id().value()).toList());
         }
         throw CommandException.error("no such task or service: " + target
                 + Suggestion.nearest(target, known)

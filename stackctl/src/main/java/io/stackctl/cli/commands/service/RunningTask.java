@@ -7,6 +7,7 @@ import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.diagnostic.Suggestion;
+import io.stackctl.identity.ComposeIdentity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,6 +51,9 @@ public final class RunningTask {
     /** Finds tasks by name or, if none has that name, by a unique ID prefix. */
     private static List<Task> tasks(List<ServiceState> services, String name) throws CommandException {
         var byName = tasks(services, (service, task) -> TaskNames.matches(name, service, task));
+        if (byName.isEmpty()) {
+            byName = byContainerName(services, name);
+        }
         if (!byName.isEmpty() || name.length() < MIN_ID_PREFIX_LENGTH) {
             return byName;
         }
@@ -58,6 +62,19 @@ public final class RunningTask {
             throw CommandException.error("several task IDs start with " + name + ": use a longer prefix");
         }
         return byIdPrefix;
+    }
+
+    /** The tasks that Compose would know by this name, such as a {@code container_name}. */
+    static List<Task> byContainerName(List<ServiceState> services, String name) throws CommandException {
+        List<Task> named = services.stream()
+                .flatMap(service -> service.tasks().stream()
+                        .filter(task -> ComposeIdentity.isNamed(service.spec(), task.slot(), name)))
+                .toList();
+        if (named.stream().map(Task::service).distinct().count() > 1) {
+            throw CommandException.error(
+                    "several services have a container named " + name + ": use the service's name");
+        }
+        return named;
     }
 
     /** {@code filter} receives the service's name and the task. */

@@ -291,6 +291,16 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     /** Prints warnings, then Docker's progress lines on stdout. Unchanged objects get no line. */
     private void printResult(DeployResult deployed) {
         deployed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
+        List<String> leftovers = deployed.steps().stream()
+                .filter(step -> step instanceof PlanStep.Keep keep
+                        && keep.reason() == PlanStep.Keep.Reason.LEFT_FILE
+                        && step.subject().kind() == ObjectKind.SERVICE)
+                .map(step -> step.subject().name())
+                .toList();
+        if (!leftovers.isEmpty() && !wait.printsJson()) {
+            context.printNotice("WARNING: no longer in the compose file, but still deployed: "
+                    + String.join(", ", leftovers) + "; remove with --prune");
+        }
         deployed.steps().stream()
                 .sorted(Comparator.comparing((PlanStep step) -> !(step instanceof PlanStep.Remove))
                         .thenComparing(step -> step.subject().kind())

@@ -1,0 +1,84 @@
+package io.stackctl.identity;
+
+import io.stackctl.cluster.Slot;
+import io.stackctl.spec.DockerSocket;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLabels;
+import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.spec.project.SharedNamespaces;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The names and labels by which programs know a project's container. They are the same for every task of a slot. */
+public final class ComposeIdentity {
+    private static final int MAX_HOSTNAME_LENGTH = 63;
+
+    private ComposeIdentity() {}
+
+    /** Never includes {@code config-hash}, with which Compose would recreate and remove the container. */
+    public static SortedMap<String, String> labels(ServiceSpec spec, Slot slot) {
+        var labels = new TreeMap<String, String>();
+        project(spec).ifPresent(project -> {
+            labels.put("com.docker.compose.project", project);
+            labels.put("com.docker.compose.service", service(spec, project));
+            labels.put("com.docker.compose.container-number", slot instanceof Slot.Replica ? slot.suffix() : "1");
+        });
+        return labels;
+    }
+
+    /** The host name of a container whose spec sets none. Empty if the engine must choose it. */
+    public static Optional<String> defaultHostname(ServiceSpec spec, Slot slot) {
+        boolean inherited = spec.container().access().namespaces().uts().isPresent()
+                || SharedNamespaces.of(spec).containsKey(SharedNamespaces.Kind.NETWORK)
+                || spec.networks().stream()
+                        .anyMatch(attachment -> attachment.network().equals("host"));
+        // A program finds its own container by its host name, and the engine's socket knows only the ID.
+        if (inherited || DockerSocket.of(spec.container()) != DockerSocket.CLUSTER) {
+            return Optional.empty();
+        }
+        return generatedName(spec, slot).map(ComposeIdentity::asHostname);
+    }
+
+    /** Whether Compose would accept the name for the slot's container. */
+    public static boolean isNamed(ServiceSpec spec, Slot slot, String name) {
+        Optional<String> generated = generatedName(spec, slot);
+        return generated.isPresent()
+                && (name.equals(generated.get())
+                        || name.equals(asHostname(generated.get()))
+                        || isContainerName(spec, name));
+    }
+
+    private static boolean isContainerName(ServiceSpec spec, String name) {
+        if (spec.labels().containsKey(ProjectLabels.ORIGIN)) {
+            return name.equals(spec.labels().get(ProjectLabels.CONTAINER_NAME));
+        }
+        // Earlier clients kept the name only as an alias.
+        return !spec.name().endsWith("_" + name)
+                && spec.networks().stream()
+                        .anyMatch(attachment -> attachment.aliases().contains(name));
+    }
+
+    private static String asHostname(String name) {
+        String valid = name.replace('_', '-').replace('.', '-').toLowerCase(Locale.ROOT);
+        String hash = "-" + Integer.toHexString(name.hashCode());
+        return valid.length() <= MAX_HOSTNAME_LENGTH
+                ? valid
+                : valid.substring(0, MAX_HOSTNAME_LENGTH - hash.length()) + hash;
+    }
+
+    private static Optional<String> generatedName(ServiceSpec spec, Slot slot) {
+        return project(spec).map(project -> project + "-" + service(spec, project) + "-" + slot.suffix());
+    }
+
+    private static Optional<String> project(ServiceSpec spec) {
+        return Namespace.of(spec)
+                .filter(stack -> ProjectLifecycle.applies(spec) && spec.name().startsWith(stack + "_"));
+    }
+
+    private static String service(ServiceSpec spec, String project) {
+        return spec.name().substring(project.length() + 1);
+    }
+}

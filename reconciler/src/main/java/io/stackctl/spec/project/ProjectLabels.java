@@ -1,0 +1,73 @@
+package io.stackctl.spec.project;
+
+import io.stackctl.spec.ServiceSpec;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Service labels for what Compose takes from a project's directory and file, and a spec cannot express. They replace no task.
+ * Those that depend on the client's host are never a change by themselves, so another checkout deploys nothing.
+ */
+public final class ProjectLabels {
+    private static final String OF_CLIENT = "io.stackctl.client.";
+    private static final String OF_FILE = "io.stackctl.file.";
+
+    /** Identifies the project's repository or directory. Absent in a spec from a client before 1.3.0. */
+    public static final String ORIGIN = OF_CLIENT + "origin";
+
+    public static final String CONTAINER_NAME = OF_FILE + "container-name";
+
+    /** The labels that describe one mount or file, whose target ends the key. */
+    public enum OfTarget {
+        /** The source's {@code UID:GID} on the client. */
+        LOCAL_OWNER(OF_CLIENT + "owner:"),
+        /** Present if anybody may write to the source directory on the client. */
+        WORLD_WRITABLE(OF_CLIENT + "world-writable:"),
+        /** The {@code UID:GID} that the compose file asks for. */
+        OWNER(OF_FILE + "owner:"),
+        EXECUTABLE(OF_FILE + "executable:"),
+        /** {@code z} or {@code Z}. */
+        SELINUX(OF_FILE + "selinux:");
+
+        private final String prefix;
+
+        OfTarget(String prefix) {
+            this.prefix = prefix;
+        }
+
+        public String key(String target) {
+            return prefix + target;
+        }
+
+        public Optional<String> of(ServiceSpec spec, String target) {
+            return Optional.ofNullable(spec.labels().get(key(target)));
+        }
+    }
+
+    private ProjectLabels() {}
+
+    public static boolean includes(String key) {
+        return key.startsWith(OF_CLIENT) || key.startsWith(OF_FILE);
+    }
+
+    public static ServiceSpec withoutAny(ServiceSpec spec) {
+        return without(spec, ProjectLabels::includes);
+    }
+
+    public static ServiceSpec withoutClientLabels(ServiceSpec spec) {
+        return without(spec, key -> key.startsWith(OF_CLIENT));
+    }
+
+    /** The spec without the labels that do not count when a deploy compares it with {@code other}. */
+    public static ServiceSpec comparableWith(ServiceSpec other, ServiceSpec spec) {
+        return spec.labels().containsKey(ORIGIN) && other.labels().containsKey(ORIGIN)
+                ? withoutClientLabels(spec)
+                : withoutAny(spec);
+    }
+
+    private static ServiceSpec without(ServiceSpec spec, Predicate<String> omitted) {
+        var labels = new TreeMap<>(spec.labels());
+        return labels.keySet().removeIf(omitted) ? spec.withLabels(labels) : spec;
+    }
+}
