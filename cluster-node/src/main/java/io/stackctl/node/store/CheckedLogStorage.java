@@ -3,6 +3,7 @@ package io.stackctl.node.store;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ final class CheckedLogStorage implements LogStorage {
     private final DiskSpace space;
     private final Runnable beforeWrite;
     private final VoterHistory voters;
+    private final LogResetMarker resetMarker;
     private boolean opened;
     /**
      * Caches the last entry written. jraft asks for its term for every heartbeat to every follower and before sending
@@ -31,7 +33,9 @@ final class CheckedLogStorage implements LogStorage {
             FatalErrors fatalErrors,
             DiskSpace space,
             Runnable beforeWrite,
-            VoterHistory voters) {
+            VoterHistory voters,
+            LogResetMarker resetMarker) {
+        this.resetMarker = resetMarker;
         this.encryption = encryption;
         this.beforeWrite = beforeWrite;
         this.voters = voters;
@@ -47,7 +51,7 @@ final class CheckedLogStorage implements LogStorage {
         if (opened) {
             encryption.afterOpen(storage.getFirstLogIndex());
         }
-        return opened;
+        return opened && markReset(false);
     }
 
     @Override
@@ -124,7 +128,21 @@ final class CheckedLogStorage implements LogStorage {
     public boolean reset(long nextLogIndex) {
         lastWrittenEntry = null;
         voters.truncateAfter(0);
-        return checkWrite(storage.reset(nextLogIndex));
+        return markReset(true) && checkWrite(storage.reset(nextLogIndex)) && markReset(false);
+    }
+
+    private boolean markReset(boolean inProgress) {
+        try {
+            if (inProgress) {
+                resetMarker.create();
+            } else {
+                resetMarker.delete();
+            }
+            return true;
+        } catch (IOException failure) {
+            fatalErrors.report(space.explain("cannot reset the Raft log (" + failure + ")"));
+            return false;
+        }
     }
 
     private boolean checkWrite(boolean succeeded) {

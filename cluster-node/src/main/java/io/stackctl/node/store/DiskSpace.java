@@ -1,5 +1,6 @@
 package io.stackctl.node.store;
 
+import io.stackctl.node.io.DiskUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,9 @@ final class DiskSpace {
             long free = Files.getFileStore(directory).getUsableSpace();
             if (free < StoreLimits.DISK_FULL_BYTES) {
                 return ": the disk that holds " + directory + " is full; no acknowledged change was lost";
+            }
+            if (DiskUsage.of(directory).outOfInodes()) {
+                return ": the disk that holds " + directory + " has no free inodes; no acknowledged change was lost";
             }
             return " in " + directory + ": see the preceding lines of the daemon's log for the cause";
         } catch (IOException unreachable) {

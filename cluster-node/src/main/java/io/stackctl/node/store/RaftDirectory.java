@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *   identity    the directory's format and owner, whether the log was ever opened, and the voters removed by recovery
  *   key         the keys that encrypt the log and snapshots (see KeyFile); mode 0600
  *   log/        RocksDB
+ *   log-reset   see LogResetMarker
+ *   torn-log    see TornLogTail
  *   meta/       term and vote
  *   snapshot/
  */
@@ -92,12 +94,29 @@ final class RaftDirectory implements AutoCloseable {
         if (!identity.wasOpened()) {
             return;
         }
+        Path vote = metaDirectory().resolve(VoteFile.NAME);
         for (var needed :
-                new Path[] {logDirectory().resolve("CURRENT"), metaDirectory().resolve(VoteFile.NAME)}) {
+                wasResettingLog() ? List.of(vote) : List.of(logDirectory().resolve("CURRENT"), vote)) {
             if (!Files.exists(needed)) {
                 throw new StoreException("the data directory " + directory + " is incomplete: " + needed
                         + " is missing. Restore the directory, or empty it and rejoin the cluster");
             }
+        }
+    }
+
+    private boolean wasResettingLog() {
+        return new LogResetMarker(logDirectory()).exists();
+    }
+
+    /** Removes what an interrupted write has left in the log. */
+    void repairLog() throws StoreException {
+        try {
+            if (wasResettingLog()) {
+                DurableFiles.remove(logDirectory());
+            }
+            TornLogTail.repair(logDirectory(), directory.resolve("torn-log"));
+        } catch (IOException failed) {
+            throw new StoreException("cannot repair the Raft log in " + directory + ": " + failed, failed);
         }
     }
 

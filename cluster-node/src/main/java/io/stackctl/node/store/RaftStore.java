@@ -143,6 +143,7 @@ public final class RaftStore implements Store {
         var directory = RaftDirectory.open(settings.directory, settings.self, dataKeys);
         try {
             directory.checkComplete();
+            directory.repairLog();
             start(directory, listener);
         } catch (StoreException | RuntimeException failed) {
             directory.close();
@@ -223,6 +224,8 @@ public final class RaftStore implements Store {
             fatalErrors.report(new StoreException("cannot start Raft: " + failed, failed));
         }
         running = null;
+        // Otherwise jraft refuses the next start in this process.
+        NodeManager.getInstance().remove(node);
         storage.closeAfterFailedStart();
         throw fatalErrors.first().orElseGet(diagnosis);
     }

@@ -34,7 +34,8 @@ final class StorageFactory implements JRaftServiceFactory {
     @Override
     public LogStorage createLogStorage(String uri, RaftOptions options) {
         var storage = standard.createLogStorage(uri, options);
-        log = new CheckedLogStorage(storage, encryption, fatalErrors, space, beforeWrite, voters);
+        log = new CheckedLogStorage(
+                storage, encryption, fatalErrors, space, beforeWrite, voters, new LogResetMarker(Path.of(uri)));
         return log;
     }
 

@@ -27,7 +27,13 @@ class CheckedLogStorageTest {
         var problem = new FatalErrors(new Recorder());
         var encryption = new LogEncryption(new DataCipher(new byte[DataCipher.KEY_BYTES]), problem);
         var log = new CheckedLogStorage(
-                writeOnly(), encryption, problem, new DiskSpace(directory), () -> {}, new VoterHistory());
+                writeOnly(),
+                encryption,
+                problem,
+                new DiskSpace(directory),
+                () -> {},
+                new VoterHistory(),
+                new LogResetMarker(directory.resolve("log")));
         assertThat(log.appendEntry(written)).isTrue();
         assertThat(log.getEntry(7)).isSameAs(written);
     }
@@ -44,7 +50,13 @@ class CheckedLogStorageTest {
         var problem = new FatalErrors(new Recorder());
         var encryption = new LogEncryption(new DataCipher(new byte[DataCipher.KEY_BYTES]), problem);
         var log = new CheckedLogStorage(
-                storage, encryption, problem, new DiskSpace(directory), () -> {}, new VoterHistory());
+                storage,
+                encryption,
+                problem,
+                new DiskSpace(directory),
+                () -> {},
+                new VoterHistory(),
+                new LogResetMarker(directory.resolve("log")));
         var previous = new LogEntry(EntryType.ENTRY_TYPE_DATA);
         previous.setId(new LogId(7, 3));
         var next = new LogEntry(EntryType.ENTRY_TYPE_DATA);

@@ -42,6 +42,16 @@ final class Mounts implements AutoCloseable {
         return mount(name, "mount", "-o", "loop,commit=600", image.toString());
     }
 
+    /** Stops the file system at once, without flushing its data or its journal. */
+    void cutPower(Path point) throws IOException {
+        // The request is EXT4_IOC_SHUTDOWN, and 2 is EXT4_GOING_FLAGS_NOLOGFLUSH.
+        run(
+                "perl",
+                "-e",
+                "open(my $d, '<', shift) or die $!; ioctl($d, 0x8004587d, my $f = pack('L', 2)) or die $!",
+                point.toString());
+    }
+
     /** Copies the image as it would be after a power failure at this moment. */
     Path copyOf(Path image, String name) throws IOException {
         var copy = directory.resolve(name);

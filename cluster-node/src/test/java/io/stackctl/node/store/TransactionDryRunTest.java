@@ -34,7 +34,7 @@ class TransactionDryRunTest {
                 task.slot(),
                 task.node(),
                 task.desired(),
-                task.status().withAnonymousVolumes(Immutable.emptyMap()),
+                task.status().untyped().withAnonymousVolumes(Immutable.emptyMap()),
                 Serving.PENDING,
                 task.creationOrder(),
                 task.createdAt(),
