@@ -244,7 +244,7 @@ class RegistryCredentialDeliveryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aManagerThatCannotConnectTakesANewLoginUnlessTheImageWasResolved(boolean resolved) {
+    void aManagerThatCannotConnectKeepsALoginThatWorks(boolean resolved) {
         outageMessage = "dial tcp: lookup private.example: no such host";
         unavailableFor = List.of(login, login("another"));
         var first = resolved ? APP + "@sha256:" + "0a".repeat(32) : APP;
@@ -255,7 +255,7 @@ class RegistryCredentialDeliveryTest {
 
         deploy(APP_2, Optional.of(login("another")));
 
-        assertThat(cluster.state().logins().values().toList().equals(stored)).isEqualTo(resolved);
+        assertThat(cluster.state().logins().values().toList()).isEqualTo(stored);
     }
 
     @Test

@@ -97,16 +97,7 @@ public final class RequestCredentials {
         if (!lookups.isInconclusive(service)) {
             return !lookups.denied().isEmpty();
         }
-        return isOutOfReach(lookups, service) || hasDeniedPull(service);
-    }
-
-    /** Where only the workers can reach a registry, no image gets a digest, and no rotated token could pass a check. */
-    private boolean isOutOfReach(RegistryLookups lookups, ServiceSpec service) {
-        return lookups.failed().values().stream().anyMatch(RegistryAccess::isConnectionFailure)
-                && Lookup.serviceByName(state, service.name())
-                        .map(state::spec)
-                        .filter(live -> !live.container().image().contains("@"))
-                        .isPresent();
+        return hasDeniedPull(service);
     }
 
     /** Checks the latest pull of each version, because the tasks of a rollback start from an image that is present. */
