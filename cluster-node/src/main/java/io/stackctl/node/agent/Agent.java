@@ -14,6 +14,7 @@ import io.stackctl.node.agent.probe.PendingProbeResults;
 import io.stackctl.node.agent.task.HostState;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.thread.WakeSignal;
+import io.stackctl.node.agent.volume.FileSystemCalls;
 import io.stackctl.node.dataplane.DataPlane;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
@@ -124,6 +125,7 @@ public final class Agent implements AutoCloseable {
         worker.contents().storeLayersIn(layers);
         worker.images().users().persistTo(disk.sibling("image-users"));
         worker.images().pulled().persistTo(disk.sibling("pulled-images"));
+        worker.images().protectFromPowerCuts(disk.sibling("unsynced-images"), FileSystemCalls::syncFileSystem);
         AgentFeatures features = featureFactory.create(new AgentFeatures.Context(
                 settings.owner().node(),
                 link,

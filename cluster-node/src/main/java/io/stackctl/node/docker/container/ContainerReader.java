@@ -28,6 +28,23 @@ public final class ContainerReader {
         return read(json, false);
     }
 
+    /** Reads an entry of the container list. Empty if the container may have a process. */
+    public static Optional<ContainerState> readAsDamaged(JsonNode listed) {
+        if (!Set.of("created", "exited", "dead").contains(listed.path("State").asString(""))) {
+            return Optional.empty();
+        }
+        var json = ContainerRequest.object()
+                .put("Id", listed.path("Id").asString(""))
+                .put("Name", listed.path("Names").path(0).asString(""));
+        json.putObject("Config").set("Labels", listed.path("Labels"));
+        json.putObject("State")
+                .put("Status", "dead")
+                .put("ExitCode", 255)
+                .put("Error", "the engine cannot inspect the container");
+        json.set("Mounts", listed.path("Mounts"));
+        return Optional.of(read(json));
+    }
+
     /** {@code frozen} is whether the container is paused without the engine's knowledge. */
     public static ContainerState read(JsonNode json, boolean frozen) {
         var state = json.path("State");

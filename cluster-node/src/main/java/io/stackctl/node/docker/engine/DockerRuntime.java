@@ -404,6 +404,37 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public Optional<ContainerState> inspect(String container) throws RuntimeFailure {
+        try {
+            return readState(container);
+        } catch (RuntimeFailure failure) {
+            if (failure.kind() != Kind.BROKEN) {
+                throw failure;
+            }
+            return inspectDamaged(container);
+        }
+    }
+
+    /** After a power cut, the engine can list a stopped container that it fails to inspect. Such a container can only be removed. */
+    private Optional<ContainerState> inspectDamaged(String container) throws RuntimeFailure {
+        Optional<ContainerState> listed = http.call(EngineCall.get("containers", "json")
+                        .with("all", true)
+                        .with("filters", withOwnerFilter(filters())))
+                .valueStream()
+                .flatMap(json -> ContainerReader.readAsDamaged(json).stream())
+                .filter(state ->
+                        state.container().equals(container) || state.name().equals(container))
+                .findFirst();
+        try {
+            return readState(container);
+        } catch (RuntimeFailure repeated) {
+            if (repeated.kind() != Kind.BROKEN || listed.isEmpty()) {
+                throw repeated;
+            }
+            return listed;
+        }
+    }
+
+    private Optional<ContainerState> readState(String container) throws RuntimeFailure {
         return find(EngineCall.get("containers", container, "json"))
                 .map(json -> ContainerReader.read(
                         json, ContainerPauses.activeFreezer(json).isPresent()));

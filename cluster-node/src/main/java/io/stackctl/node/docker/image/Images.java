@@ -12,6 +12,7 @@ import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.text.ImageName;
 import io.stackctl.view.TaskAssignment;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -51,6 +52,7 @@ public final class Images {
     };
 
     private volatile Loader fileLoader = loader;
+    private volatile Optional<UnsyncedImages> unsynced = Optional.empty();
 
     public Images(ContainerRuntime runtime) {
         this(runtime, PullLimits.DEFAULT);
@@ -133,6 +135,10 @@ public final class Images {
         }
     }
 
+    public void protectFromPowerCuts(Path markers, UnsyncedImages.DiskSync disk) {
+        unsynced = Optional.of(new UnsyncedImages(runtime, markers, disk));
+    }
+
     public PulledImages pulled() {
         return pulled;
     }
@@ -153,6 +159,9 @@ public final class Images {
 
     /** Returns whether the image exists locally. The tasks of a new service share one lookup. */
     public boolean isPresent(String reference) throws RuntimeFailure {
+        if (unsynced.isPresent() && unsynced.get().contains(reference)) {
+            return false;
+        }
         var own = new CompletableFuture<Boolean>();
         var other = lookups.putIfAbsent(reference, own);
         if (other != null) {
@@ -247,17 +256,10 @@ public final class Images {
     private void fetch(PullKey key, String stack, SharedPull pull) {
         var failure = Optional.of(new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the image pull was interrupted"));
         try {
-            var stored = StoredReference.parse(key.reference());
-            if (stored.isPresent()) {
-                runner.load(
-                        pull,
-                        stack,
-                        stored.get(),
-                        ArchiveConfigs.isArchiveImage(key.reference()) ? fileLoader : loader);
-            } else if (key.hasLocalImage()) {
-                runner.refresh(pull, stack, key.reference(), key.credentials());
+            if (unsynced.isEmpty() || ArchiveConfigs.isArchiveImage(key.reference())) {
+                transfer(key, stack, pull);
             } else {
-                runner.pull(pull, stack, key.reference(), key.credentials());
+                unsynced.get().fetch(key.reference(), () -> transfer(key, stack, pull));
             }
             failure = Optional.empty();
         } catch (RuntimeFailure cause) {
@@ -274,6 +276,18 @@ public final class Images {
                 }
             }
             pull.end(failure);
+        }
+    }
+
+    private void transfer(PullKey key, String stack, SharedPull pull) throws RuntimeFailure, InterruptedException {
+        var stored = StoredReference.parse(key.reference());
+        if (stored.isPresent()) {
+            runner.load(
+                    pull, stack, stored.get(), ArchiveConfigs.isArchiveImage(key.reference()) ? fileLoader : loader);
+        } else if (key.hasLocalImage()) {
+            runner.refresh(pull, stack, key.reference(), key.credentials());
+        } else {
+            runner.pull(pull, stack, key.reference(), key.credentials());
         }
     }
 
