@@ -40,9 +40,14 @@ apt_get() {
 
 # package_exists PACKAGE: in the distribution. A machine that never asked for packages has no lists of them yet.
 package_exists() {
-  apt-cache show "$1" >/dev/null 2>&1 && return 0
+  has_candidate "$1" && return 0
   ! ls /var/lib/apt/lists/*_Packages* >/dev/null 2>&1 && [ "$(id -u)" = 0 ] && apt_get update -qq &&
-    apt-cache show "$1" >/dev/null 2>&1
+    has_candidate "$1"
+}
+
+# apt also knows names that other packages only mention.
+has_candidate() {
+  LC_ALL=C apt-cache policy "$1" 2>/dev/null | grep 'Candidate: [0-9]' >/dev/null
 }
 
 # has_program NAME: on the PATH or where programs for root are, which a PATH may lack.

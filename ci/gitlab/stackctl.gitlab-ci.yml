@@ -52,6 +52,8 @@ stackctl-deploy:
   extends: .stackctl
   stage: deploy
   resource_group: stackctl-$STACKCTL_STACK
+  # GitLab keeps an older pipeline from overwriting a newer deploy only in a job with an environment.
+  environment: $STACKCTL_STACK
   rules:
     - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
   script:

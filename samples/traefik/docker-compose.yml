@@ -19,6 +19,7 @@ services:
       - --providers.swarm.network=traefik-public
       - --providers.swarm.refreshSeconds=3
       - --entryPoints.web.address=:80
+    security_opt: [label=disable] # SELinux would deny access to the socket.
     volumes:
       - /var/run/docker.sock:/var/run/docker.sock:ro
     networks: [traefik-public]

@@ -21,6 +21,7 @@ services:
       - --certificatesResolvers.le.acme.email=${EMAIL:?set EMAIL to the contact address for your certificates}
       - --certificatesResolvers.le.acme.storage=/certificates/acme.json
       - --certificatesResolvers.le.acme.httpChallenge.entryPoint=web
+    security_opt: [label=disable] # SELinux would deny access to the socket.
     volumes:
       - /var/run/docker.sock:/var/run/docker.sock:ro
       - certificates:/certificates

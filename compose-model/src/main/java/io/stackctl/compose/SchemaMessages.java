@@ -92,6 +92,10 @@ final class SchemaMessages {
         String owner = path.length() == 0 ? "a compose file" : "`" + name(path) + "`";
         Diagnostic unknown = Diagnostic.at(span, Code.UNKNOWN_KEY, "`" + key + "` is not a key of " + owner)
                 .withLabel(suggestion(key, known));
+        if (path.length() == 0 && key.equals("jobs")) {
+            return unknown.withHelp(
+                    "declare each job under `services`, with `deploy.mode: replicated-job` and, to repeat it, `x-schedule`");
+        }
         return known.all().isEmpty() ? unknown : unknown.withHelp(known.help());
     }
 

@@ -5,11 +5,12 @@ import io.stackctl.cli.client.connection.HostAddress;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -281,10 +282,19 @@ public final class NamedContexts {
             Files.deleteIfExists(temporary);
             Files.createFile(
                     temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.write(temporary, text.getBytes(StandardCharsets.UTF_8));
+            Files.writeString(temporary, text, StandardOpenOption.SYNC);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            syncDirectory(file.resolveSibling("."));
         } catch (IOException failure) {
             throw CommandException.error("cannot write " + file + ": " + FileErrors.reason(failure));
+        }
+    }
+
+    private static void syncDirectory(Path directory) {
+        try (var channel = FileChannel.open(directory)) {
+            channel.force(true);
+        } catch (IOException _) {
+            // Some network file systems cannot sync a directory. The file is complete either way.
         }
     }
 }

@@ -2,6 +2,7 @@ package io.stackctl.node.agent.volume;
 
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.io.ChildProcess;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -80,7 +81,22 @@ public record VolumeDirectory(Path path) {
 
     /** The bytes on disk; empty if they cannot be counted in time. */
     public OptionalLong size(Duration timeout) throws IOException, InterruptedException {
-        return usage(timeout).stream().mapToLong(Usage::bytes).findFirst();
+        if (!timeout.isPositive()) {
+            return OptionalLong.empty();
+        }
+        try (var du = ChildProcess.start(List.of("du", "--summarize", "--block-size=1", "--", path + "/"))) {
+            if (!du.process().waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                return OptionalLong.empty();
+            }
+            // Ignore the exit code and error lines: du reports files that vanish while it runs, but still prints a
+            // total.
+            return du.await()
+                    .messages()
+                    .lines()
+                    .filter(line -> line.matches("[0-9]{1,18}\t.*"))
+                    .mapToLong(line -> Long.parseLong(line.split("\t", 2)[0]))
+                    .findFirst();
+        }
     }
 
     /** The bytes on disk, and the newest modification time of any file or directory. */
@@ -88,24 +104,10 @@ public record VolumeDirectory(Path path) {
 
     /** Empty if the files cannot be measured in time. */
     public Optional<Usage> usage(Duration timeout) throws IOException, InterruptedException {
-        if (!timeout.isPositive()) {
-            return Optional.empty();
-        }
-        try (var du = ChildProcess.start(
-                List.of("du", "--summarize", "--block-size=1", "--time", "--time-style=+%s", "--", path + "/"))) {
-            if (!du.process().waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                return Optional.empty();
-            }
-            // Ignore the exit code and error lines: du reports files that vanish while it runs, but still prints a
-            // total.
-            return du.await()
-                    .messages()
-                    .lines()
-                    .filter(line -> line.matches("[0-9]{1,18}\t-?[0-9]{1,16}\t.*"))
-                    .map(line -> line.split("\t", 3))
-                    .map(fields ->
-                            new Usage(Long.parseLong(fields[0]), Instant.ofEpochSecond(Long.parseLong(fields[1]))))
-                    .findFirst();
-        }
+        Deadline deadline = Deadline.after(timeout);
+        OptionalLong bytes = size(timeout);
+        return bytes.isEmpty()
+                ? Optional.empty()
+                : LastWrite.in(path, deadline).map(time -> new Usage(bytes.getAsLong(), time));
     }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.doctor;
 
+import io.stackctl.wire.process.Program;
 import io.stackctl.wire.tls.PemBlock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 
 /** Checks the daemon's data directory: its disk, its permissions and the node certificate. */
 public final class DataDirectoryChecks {
@@ -61,7 +63,31 @@ public final class DataDirectoryChecks {
         return List.copyOf(findings);
     }
 
+    /** A file system without a limit, such as Btrfs, reports a total of 0. */
+    private boolean hasNoInodes() {
+        try {
+            return new Program(List.of("stat", "-f", "-c", "%c %d", "--", directory.toString()))
+                    .allOutput(ProcessBuilder.Redirect.PIPE)
+                    .run(Duration.ofSeconds(5), 1024)
+                    .output()
+                    .excerpt()
+                    .strip()
+                    .matches("[1-9][0-9]* 0");
+        } catch (IOException | TimeoutException _) {
+            return false;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     private Finding checkSpace(long free) {
+        if (hasNoInodes()) {
+            return Finding.fail(
+                    "disk space",
+                    "no inodes are left for " + directory,
+                    "delete files, such as unused images: a node with a full disk gets no new tasks");
+        }
         var text = (free >> 20) + " MiB free for " + directory;
         if (free < Limits.FREE_BYTES_FAIL) {
             return Finding.fail("disk space", text, "free up disk space: a node with a full disk gets no new tasks");
