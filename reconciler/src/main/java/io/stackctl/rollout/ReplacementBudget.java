@@ -82,6 +82,8 @@ public final class ReplacementBudget {
     }
 
     /**
+     * What the budget allows now.
+     *
      * @param withdraws whether the replacements that have already begun exceed the budget
      * @param failure a failed task of a spec that has not worked in any slot
      */

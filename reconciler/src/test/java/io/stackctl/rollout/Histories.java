@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -79,7 +80,7 @@ final class Histories {
                         "unplaced",
                         Phase.NEW)
                 .get(outcome);
-        boolean ran = phase.compareTo(Phase.RUNNING) >= 0;
+        boolean ran = Objects.requireNonNull(phase).compareTo(Phase.RUNNING) >= 0;
         var status = new Status(
                 phase,
                 phase.terminal() ? end : start,

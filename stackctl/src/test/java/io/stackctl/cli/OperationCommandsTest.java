@@ -80,7 +80,10 @@ class OperationCommandsTest {
     @Test
     void aDeployEndsWellWhenItsCanaryServes() throws IOException {
         var file = Files.writeString(directory.resolve("stack.yml"), "services:\n  web:\n    image: app:2\n");
-        cluster.states.add(status(100, StackPhase.PAUSED, canary().build()));
+        cluster.states.add(status(
+                100,
+                StackPhase.PAUSED,
+                canary().task(serving(1)).task(serving(2)).build()));
         var run = CommandRun.of(cluster, "deploy", "-c", file.toString(), "--canary", "10%", "demo");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.err())

@@ -181,6 +181,10 @@ final class SoakCluster {
         awaitNodes();
     }
 
+    void allowElection() {
+        undisturbedLeader = Optional.empty();
+    }
+
     /** Runs the action while the member is down, and returns when the cluster has it back. */
     void whilePoweredOff(Member member, Runnable action) {
         undisturbedLeader = Optional.empty();

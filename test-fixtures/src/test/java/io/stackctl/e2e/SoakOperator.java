@@ -31,6 +31,7 @@ final class SoakOperator {
     private static final String TIMEOUT = "--timeout=3m";
 
     private final LabCluster lab;
+    private final Disturbances faults;
     private final SoakCluster cluster;
     private final SoakClient client;
     private final SoakLedger ledger;
@@ -44,8 +45,9 @@ final class SoakOperator {
     record Step(String name, int commands, Consumer<Random> action) {}
 
     /** Deploys the stack and the project, and starts the client. */
-    SoakOperator(LabCluster lab, SoakCluster cluster, SoakClient client, SoakLedger ledger, Path directory) {
-        this.lab = lab;
+    SoakOperator(Disturbances faults, SoakCluster cluster, SoakClient client, SoakLedger ledger, Path directory) {
+        this.faults = faults;
+        this.lab = faults.cluster();
         this.cluster = cluster;
         this.client = client;
         this.ledger = ledger;
@@ -88,6 +90,8 @@ final class SoakOperator {
                 new Step("rollback", 3, _ -> rollBackToPrunedImage()),
                 new Step("demote", 2, this::demoteAndPromote),
                 new Step("rejoin", 4, this::leaveAndRejoin),
+                new Step("stall", 1, random -> restartsNoTask(() -> faults.stallDisk(anyMember(random), 20))),
+                new Step("blip", 1, random -> restartsNoTask(() -> faults.dropPackets(anyMember(random), 2))),
                 new Step("reboot", 1, this::reboot));
     }
 
@@ -113,6 +117,14 @@ final class SoakOperator {
         lab.awaitTruth(cluster.manager());
         cluster.query("exec", stack.service(SoakStack.DATABASE_VOLUME), "--", "sh", "-ec", SoakStack.DATABASE_CHECK);
         cluster.query(withFile("diff", "--exit-code"));
+    }
+
+    private void restartsNoTask(Runnable disturbance) {
+        var before = lab.containers();
+        cluster.allowElection();
+        disturbance.run();
+        verify();
+        assertThat(lab.containers()).as("the running containers").isEqualTo(before);
     }
 
     private void rename(Random random) {

@@ -49,12 +49,13 @@ class SoakTest {
         var replay = "./verify soak --seed %d --minutes %d%s"
                 .formatted(seed, minutes, only.isEmpty() ? "" : " --only " + only);
         log.print("replay with: " + replay);
-        try (var lab = LabCluster.found(3, 0);
-                var client = new SoakClient(lab.lab(), ledger)) {
+        try (var faults = Disturbances.found(3, 0);
+                var client = new SoakClient(faults.cluster().lab(), ledger)) {
+            var lab = faults.cluster();
             try {
                 var cluster = new SoakCluster(lab, log);
                 cluster.beginStep(Optional.empty(), 0);
-                run(cluster, new SoakOperator(lab, cluster, client, ledger, directory));
+                run(cluster, new SoakOperator(faults, cluster, client, ledger, directory));
             } catch (RuntimeException | AssertionError failure) {
                 log.print("FAILED: " + failure);
                 recordState(lab);

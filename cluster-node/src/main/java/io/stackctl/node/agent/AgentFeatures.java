@@ -53,7 +53,7 @@ public record AgentFeatures(ImageJobs images, VolumeRequests volumes, Supplier<O
 
         void start(ExecRequest request);
 
-        void cancelAll();
+        void sessionEnded();
 
         void close();
     }

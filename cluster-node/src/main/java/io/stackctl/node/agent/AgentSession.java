@@ -309,9 +309,13 @@ final class AgentSession {
      * Renews the task leases when a heartbeat is acknowledged. {@code number} identifies the node's heartbeat that a
      * quorum of managers has confirmed. It is 0 if the manager's message acknowledges no heartbeat.
      */
-    private synchronized void onHeartbeatAcknowledged(long number) {
-        Optional.ofNullable(pendingHeartbeats.get(number)).ifPresent(worker.leases()::renew);
-        pendingHeartbeats.headMap(number, true).clear();
+    private void onHeartbeatAcknowledged(long number) {
+        Optional<Duration> sentAt;
+        synchronized (this) {
+            sentAt = Optional.ofNullable(pendingHeartbeats.get(number));
+            pendingHeartbeats.headMap(number, true).clear();
+        }
+        sentAt.ifPresent(worker.leases()::renew);
     }
 
     private void apply(Assignments message) throws LinkBroken {

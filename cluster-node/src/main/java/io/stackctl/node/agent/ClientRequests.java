@@ -19,10 +19,10 @@ record ClientRequests(TaskLogs logs, TaskCommands commands, AgentFeatures.Volume
 
     /**
      * Cancels volume commands and log requests. The manager of the next session sends the log requests again. Container
-     * commands have their own streams and may outlive the session.
+     * commands and moves have their own streams and may outlive the session.
      */
     void sessionEnded() {
-        volumes.cancelAll();
+        volumes.sessionEnded();
         logs.cancelAll();
     }
 

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +46,7 @@ public final class LocalState {
     private final Path file;
     private final ChangeJournal journal;
     /** The precedence (rank by recency) of the newest desired state that the node has accepted. */
-    private long precedence;
+    private final AtomicLong precedence = new AtomicLong();
 
     /** The state last read or passed to {@link #write}, even if the write failed. */
     private Optional<SavedState> latest = Optional.empty();
@@ -120,21 +121,17 @@ public final class LocalState {
                 statuses.remove(key(report));
             }
         }
-        precedence = Math.max(
-                saved.getAssignments().getPrecedence(), saved.getAssignments().getRevision());
+        precedence.set(Math.max(
+                saved.getAssignments().getPrecedence(), saved.getAssignments().getRevision()));
         return DesiredNodeStateCodec.fromMessage(saved.getAssignments(), node, before);
     }
 
     /**
      * Records the precedence of a desired state and returns true, unless it is lower than one already accepted. 0 means
-     * that the manager does not send a precedence, and is always accepted.
+     * that the manager does not send a precedence, and is always accepted. Takes no lock, because a write holds it.
      */
-    synchronized boolean acceptPrecedence(long next) {
-        if (next > 0 && next < precedence) {
-            return false;
-        }
-        precedence = Math.max(next, precedence);
-        return true;
+    boolean acceptPrecedence(long next) {
+        return next <= 0 || precedence.accumulateAndGet(next, Math::max) == next;
     }
 
     static TaskKey key(TaskReport report) {
@@ -224,7 +221,7 @@ public final class LocalState {
         return SavedNodeState.newBuilder()
                 .setFormat(FORMAT)
                 .setNodeId(node.value())
-                .setAssignments(assignments.setPrecedence(precedence));
+                .setAssignments(assignments.setPrecedence(precedence.get()));
     }
 
     private void writeSnapshot(SavedState state) throws IOException {

@@ -30,8 +30,8 @@ public final class TrustLimits {
     /** How long a connection to another node may be idle before a keepalive ping is sent. */
     public static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(10);
 
-    /** How long to wait for the keepalive response before closing the connection. */
-    public static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(5);
+    /** How long to wait for the keepalive response before closing the connection. TCP needs up to twice an outage's length to resume. */
+    public static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(20);
 
     /** The timeout for one join or certificate renewal call to a manager. */
     public static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);

@@ -206,6 +206,7 @@ public final class WorkerFixture implements AutoCloseable {
         worker.close();
         try {
             Files.deleteIfExists(leaseFile);
+            Files.deleteIfExists(leaseFile.resolveSibling("guards.renewal"));
             Files.deleteIfExists(leaseFile.getParent());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

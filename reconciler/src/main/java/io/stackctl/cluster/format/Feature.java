@@ -57,6 +57,7 @@ public enum Feature {
     HOST_SHUTDOWNS(11),
     /** A node pulls the images of a service before it has a task of it. */
     IMAGE_PREFETCH(11),
+    PAGED_FILES(11),
     LISTENING_PORTS(11),
     PROJECT_LABELS(11);
 

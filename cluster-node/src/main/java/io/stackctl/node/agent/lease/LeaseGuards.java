@@ -55,8 +55,10 @@ public final class LeaseGuards {
               read -r owner < "$pidfile" && [ "$owner" != $$ ] && exit
               clock
               for file; do
+                [ -e "$file" ] || continue
                 read -r id millis < "$file"
                 [ "$id" = "$boot" ] && [ "$millis" -gt "$renewed" ] && renewed=$millis
+                break
               done
               left=$((renewed + lease - now * 1000)) polls=$((polls + 1))
               [ "$left" -le 0 ] && find_processes && break
@@ -119,8 +121,8 @@ public final class LeaseGuards {
                 pidFile(task.key()).toString(),
                 marker(task.key()).toString(),
                 proc.toString(),
-                renewalFile.toString(),
-                spareRenewalFile().toString());
+                renewalInMemory().toString(),
+                renewalFile.toString());
         Guard current = guards.get(task.key());
         if (current == null
                 || !current.process().isAlive()
@@ -141,9 +143,9 @@ public final class LeaseGuards {
         }
     }
 
-    /** Where guards find a renewal that could not be saved on the disk. */
-    Path spareRenewalFile() {
-        return directory.resolve("renewal");
+    /** Where guards look for a renewal before they touch the disk. */
+    Path renewalInMemory() {
+        return directory.resolveSibling(directory.getFileName() + ".renewal");
     }
 
     /** Whether a guard has stopped the task's container. */

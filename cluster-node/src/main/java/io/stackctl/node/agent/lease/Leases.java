@@ -3,6 +3,7 @@ package io.stackctl.node.agent.lease;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.agent.process.BootClock;
 import io.stackctl.node.agent.process.KernelClock;
+import io.stackctl.node.io.BackgroundWrite;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.Lease;
 import io.stackctl.view.TaskAssignment;
@@ -11,15 +12,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * The file is written on each renewal but never synced. It only has to survive a daemon restart, because no leased
- * container is running after a reboot. A lost write only makes leases expire early.
+ * Each renewal is written to a tmpfs, where the guards read it even if the disk is full or stalled. The copy on the disk is
+ * for a full tmpfs and for version 1.2.0. It is never synced, because no leased container is running after a reboot.
  */
 /**
  * Tracks when the leases of the node's tasks expire. A lease counts from the time this node sent the last heartbeat
@@ -34,7 +37,8 @@ public final class Leases {
     private final String bootId;
     private final Set<TaskKey> expired = ConcurrentHashMap.newKeySet();
     private Optional<Duration> renewedAt;
-    private boolean lastSaveSucceeded = true;
+    private final Set<Path> unwritable = ConcurrentHashMap.newKeySet();
+    private final BackgroundWrite diskCopy = new BackgroundWrite();
     private volatile boolean assignmentsCurrent;
     private volatile Runnable onStartUnblocked = () -> {};
 
@@ -43,7 +47,10 @@ public final class Leases {
         this.file = file;
         this.guards = guards;
         this.bootId = clock.bootId();
-        this.renewedAt = load();
+        this.renewedAt = Stream.of(file, guards.renewalInMemory())
+                .flatMap(saved -> load(saved).stream())
+                .max(Comparator.naturalOrder());
+        renewedAt.ifPresent(sentAt -> save(guards.renewalInMemory(), sentAt));
     }
 
     /** Loads the leases that an earlier daemon saved in this file. */
@@ -79,8 +86,9 @@ public final class Leases {
             wasStale =
                     renewedAt.isEmpty() || sentAt.minus(renewedAt.get()).compareTo(AgentLimits.LEASE_STALE_AFTER) > 0;
             renewedAt = Optional.of(sentAt);
-            save(sentAt);
+            save(guards.renewalInMemory(), sentAt);
         }
+        diskCopy.submit(() -> save(file, sentAt));
         if (wasStale) {
             onStartUnblocked.run();
         }
@@ -157,7 +165,7 @@ public final class Leases {
         guards.forget(task);
     }
 
-    private Optional<Duration> load() {
+    private Optional<Duration> load(Path file) {
         try {
             if (!Files.exists(file)) {
                 return Optional.empty();
@@ -171,34 +179,20 @@ public final class Leases {
             // outer host.
             return Optional.of(sentAt).filter(time -> time.compareTo(clock.uptime()) <= 0);
         } catch (IOException | NumberFormatException unreadable) {
-            LOG.warn("treating leases as expired: cannot read {}: {}", file, unreadable.toString());
+            LOG.warn("ignoring a lease renewal: cannot read {}: {}", file, unreadable.toString());
             return Optional.empty();
         }
     }
 
-    private void save(Duration sentAt) {
+    private void save(Path target, Duration sentAt) {
         try {
-            write(file, sentAt);
-            lastSaveSucceeded = true;
+            write(target, sentAt);
+            unwritable.remove(target);
         } catch (IOException failure) {
-            if (lastSaveSucceeded) {
-                LOG.warn(
-                        "cannot save leases to {}: {}; they will expire early if the daemon restarts",
-                        file,
-                        failure.toString());
-            }
-            saveForGuards(sentAt);
-            lastSaveSucceeded = false;
-        }
-    }
-
-    /** A full disk must not make the guards stop tasks whose leases are being renewed. */
-    private void saveForGuards(Duration sentAt) {
-        try {
-            write(guards.spareRenewalFile(), sentAt);
-        } catch (IOException failure) {
-            if (lastSaveSucceeded) {
-                LOG.warn("tasks with a lease will stop, because no renewal can be saved: {}", failure.toString());
+            // The guards read the first file that exists.
+            var _ = target.toFile().delete();
+            if (unwritable.add(target)) {
+                LOG.warn("cannot save leases to {}: {}; they may expire early", target, failure.toString());
             }
         }
     }

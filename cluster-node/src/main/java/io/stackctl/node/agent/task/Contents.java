@@ -1,6 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Bytes;
+import io.stackctl.node.io.BackgroundWrite;
 import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.archive.ArchiveConfigs;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +44,11 @@ public final class Contents {
     ProjectVolumes volumes() {
         return volumes;
     }
+
+    private final BackgroundWrite cleanup = new BackgroundWrite();
+
+    /** Updated in place, so that a delayed cleanup spares the layers of newer tasks. */
+    private final Set<String> neededLayers = ConcurrentHashMap.newKeySet();
 
     /** Sets where the encrypted layers of large project files are downloaded to. */
     public void storeLayersIn(BlobStore store) {
@@ -88,8 +95,18 @@ public final class Contents {
                 StoredArchive.read(Manifest.read(archive), archive)
                         .ifPresent(stored -> needed.addAll(stored.image().layers()));
             }
-            store.deleteAllExcept(needed);
-        } catch (IOException | InvalidArchive failure) {
+            neededLayers.addAll(needed);
+            neededLayers.retainAll(needed);
+            cleanup.submit(() -> deleteUnusedLayers(store));
+        } catch (InvalidArchive failure) {
+            LOG.warn("cannot remove unused project files: {}", failure.toString());
+        }
+    }
+
+    private void deleteUnusedLayers(BlobStore store) {
+        try {
+            store.deleteAllExcept(neededLayers);
+        } catch (IOException failure) {
             LOG.warn("cannot remove unused project files: {}", failure.toString());
         }
     }

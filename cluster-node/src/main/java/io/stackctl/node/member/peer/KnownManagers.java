@@ -4,6 +4,7 @@ import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.stackctl.node.agent.link.ManagerChannels;
+import io.stackctl.node.io.BackgroundWrite;
 import io.stackctl.node.probe.ProbeResult;
 import io.stackctl.node.store.DurableFiles;
 import io.stackctl.node.trust.Dialer;
@@ -37,7 +38,8 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     private final Supplier<Optional<Dialer>> dialer;
     private final Optional<ManagedChannel> localChannel;
     private final Consumer<MembershipUpdate> onMembership;
-    private List<PeerAddress> addresses;
+    private final BackgroundWrite saves = new BackgroundWrite();
+    private volatile List<PeerAddress> addresses;
     private volatile boolean unsaved;
     private Optional<PeerAddress> leader = Optional.empty();
     private Optional<PeerAddress> dialedAddress = Optional.empty();
@@ -140,7 +142,8 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
 
     @Override
     public synchronized void failed(Optional<String> leaderHint) {
-        channel.ifPresent(ManagedChannel::shutdownNow);
+        // Commands on this connection may survive the outage. Keepalive pings end them if the manager is lost.
+        channel.ifPresent(ManagedChannel::shutdown);
         switchManager(leaderHint);
     }
 
@@ -188,27 +191,25 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
             return;
         }
         addresses = newest;
-        unsaved = true;
-        save().ifPresent(failure -> LOG.warn("cannot save the list of managers: {}; retrying", failure.toString()));
+        saves.submit(this::save);
     }
 
-    /**
-     * Saves the list again if the last write failed. Takes the lock only in that case, because a thread that is probing
-     * the managers can hold it.
-     */
+    /** Saves the list again if the last write failed. */
     public void retrySave() {
         if (unsaved) {
-            var _ = save();
+            saves.submit(this::save);
         }
     }
 
-    private synchronized Optional<IOException> save() {
+    private void save() {
         try {
             write(file, addresses);
             unsaved = false;
-            return Optional.empty();
         } catch (IOException failure) {
-            return Optional.of(failure);
+            if (!unsaved) {
+                LOG.warn("cannot save the list of managers: {}; retrying", failure.toString());
+            }
+            unsaved = true;
         }
     }
 

@@ -3,6 +3,7 @@ package io.stackctl.node.member.peer;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.io.BackgroundWrite;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.store.DurableFiles;
@@ -57,7 +58,8 @@ public final class ManagerPeerChannels implements PeerChannels, AutoCloseable {
      */
     private Optional<EventLoops> loop = Optional.empty();
 
-    private OptionalLong saveFailedAt = OptionalLong.empty();
+    private final BackgroundWrite saves = new BackgroundWrite();
+    private volatile OptionalLong saveFailedAt = OptionalLong.empty();
     private boolean closed;
 
     /** {@code inState} is the address that the state had when the node announced its own. */
@@ -184,17 +186,20 @@ public final class ManagerPeerChannels implements PeerChannels, AutoCloseable {
     }
 
     private void save(NodeId node, PeerAddress address) {
-        boolean retry = saveFailedAt.isPresent()
-                && System.nanoTime() - saveFailedAt.getAsLong() > SAVE_RETRY_INTERVAL.toNanos();
+        boolean retry = saveFailedAt.stream().anyMatch(at -> System.nanoTime() - at > SAVE_RETRY_INTERVAL.toNanos());
         if (address.equals(saved.get(node)) && !retry) {
             return;
         }
         saved.put(node, address);
+        var lines = saved.entrySet().stream()
+                .map(entry -> entry.getKey() + " " + entry.getValue() + "\n")
+                .collect(Collectors.joining());
+        saves.submit(() -> write(node, lines));
+    }
+
+    private void write(NodeId node, String lines) {
         try {
             Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-            var lines = saved.entrySet().stream()
-                    .map(entry -> entry.getKey() + " " + entry.getValue() + "\n")
-                    .collect(Collectors.joining());
             DurableFiles.replace(file, lines.getBytes(StandardCharsets.UTF_8));
             saveFailedAt = OptionalLong.empty();
         } catch (IOException failure) {

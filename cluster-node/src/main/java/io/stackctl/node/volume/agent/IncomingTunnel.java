@@ -1,7 +1,7 @@
 package io.stackctl.node.volume.agent;
 
 import com.google.protobuf.ByteString;
-import io.stackctl.node.volume.sync.SyncTunnel;
+import io.stackctl.node.volume.mirror.SyncTunnel;
 import io.stackctl.wire.proto.VolumePeer;
 import java.io.IOException;
 import java.util.concurrent.ArrayBlockingQueue;

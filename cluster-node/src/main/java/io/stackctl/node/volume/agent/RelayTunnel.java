@@ -2,7 +2,7 @@ package io.stackctl.node.volume.agent;
 
 import com.google.protobuf.ByteString;
 import io.stackctl.node.agent.link.ManagerLink;
-import io.stackctl.node.volume.sync.SyncTunnel;
+import io.stackctl.node.volume.mirror.SyncTunnel;
 import io.stackctl.wire.proto.ExecOutput;
 import java.io.IOException;
 import java.util.concurrent.locks.Lock;

@@ -8,11 +8,11 @@ import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.mirror.MirrorCache;
+import io.stackctl.node.volume.mirror.SyncTunnel;
 import io.stackctl.node.volume.sync.CopyInstallation;
 import io.stackctl.node.volume.sync.SyncSource;
 import io.stackctl.node.volume.sync.SyncStore;
 import io.stackctl.node.volume.sync.SyncTarget;
-import io.stackctl.node.volume.sync.SyncTunnel;
 import io.stackctl.node.volume.sync.UnusableCopy;
 import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.ExecOutput;
@@ -86,7 +86,7 @@ public record SyncCommands(
         Optional<VolumeSender> sender = direct.connect(command.getReceiver());
         try {
             SyncTunnel tunnel = sender.isPresent() ? sender.get() : leader;
-            supervise(leader, () -> 0, () -> source.send(volumes, command.getPass(), tunnel));
+            supervise(leader, () -> 0, () -> source.send(volumes, command, tunnel));
         } finally {
             sender.ifPresent(VolumeSender::close);
         }

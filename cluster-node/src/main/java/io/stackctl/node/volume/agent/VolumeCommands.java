@@ -18,10 +18,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +40,10 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
     private final ImagePrefetch prefetch;
     private final DirectTransfers direct;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
-    private final Set<String> lockedVolumes = new HashSet<>();
+    private final Map<String, Thread> lockedVolumes = new HashMap<>();
+
+    /** The commands that outlive a session, and whether theirs has ended. */
+    private final Map<Thread, Boolean> sessionEnded = new ConcurrentHashMap<>();
 
     public VolumeCommands(
             ManagerLink link,
@@ -69,6 +71,9 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
         var thread =
                 Thread.ofPlatform().daemon().name("volume-" + request.getId()).unstarted(() -> run(request));
         running.put(request.getId(), thread);
+        if (request.getStart().getVolume().getOutlivesSession()) {
+            sessionEnded.put(thread, false);
+        }
         thread.start();
     }
 
@@ -78,14 +83,17 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
     }
 
     @Override
-    public void cancelAll() {
-        running.values().forEach(Thread::interrupt);
+    public void sessionEnded() {
+        sessionEnded.replaceAll((_, _) -> true);
+        running.values().stream()
+                .filter(thread -> !sessionEnded.containsKey(thread))
+                .forEach(Thread::interrupt);
     }
 
     /** If the daemon exits before the mirrors are deleted, its next start deletes the rest. */
     @Override
     public void close() {
-        cancelAll();
+        running.values().forEach(Thread::interrupt);
         try {
             var _ = Thread.ofPlatform()
                     .daemon()
@@ -114,6 +122,7 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
             // The session has ended, and with it the manager's side of the operation.
         } finally {
             running.remove(request.getId());
+            sessionEnded.remove(Thread.currentThread());
         }
     }
 
@@ -222,7 +231,12 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
     private void withVolumeLock(String volume, Change change)
             throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
         synchronized (lockedVolumes) {
-            if (!Deadline.after(CLEANUP_TIMEOUT).await(lockedVolumes, () -> lockedVolumes.add(volume))) {
+            Thread holder = lockedVolumes.get(volume);
+            if (holder != null && sessionEnded.getOrDefault(holder, false)) {
+                holder.interrupt();
+            }
+            if (!Deadline.after(CLEANUP_TIMEOUT)
+                    .await(lockedVolumes, () -> lockedVolumes.putIfAbsent(volume, Thread.currentThread()) == null)) {
                 throw new IOException("an earlier operation on volume " + volume + " is still running; try again");
             }
         }

@@ -5,7 +5,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
-import io.stackctl.node.volume.sync.SyncTunnel;
+import io.stackctl.node.volume.mirror.SyncTunnel;
 import io.stackctl.wire.proto.VolumeChunk;
 import io.stackctl.wire.proto.VolumeDataAccepted;
 import io.stackctl.wire.proto.VolumeDataGrpc;

@@ -8,6 +8,7 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.AgentSession;
 import io.stackctl.node.control.session.CommandBroker;
+import io.stackctl.node.trust.TrustLimits;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.proto.EngineVolumeMessage;
@@ -24,13 +25,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** Sends volume commands to the nodes. */
@@ -38,19 +43,57 @@ public final class VolumeNodes {
     private final Publisher publisher;
     private final AgentService agents;
     private final CommandBroker broker;
-    private final Semaphore queries = new Semaphore(VolumeLimits.MAX_QUERIES);
+    private final Semaphore queries;
+    private final Duration toleratedOutage;
+
+    /** The nodes that have had a session during an operation that tolerates outages. */
+    private final Set<NodeId> reached = ConcurrentHashMap.newKeySet();
 
     /** The volumes of the nodes that responded, and why the others did not. */
     public record QueryResults(
             Map<NodeId, SortedMap<String, EngineVolumeMessage>> volumes, Map<NodeId, String> failures) {}
 
     public VolumeNodes(Publisher publisher, AgentService agents, CommandBroker broker) {
+        this(publisher, agents, broker, new Semaphore(VolumeLimits.MAX_QUERIES), Duration.ZERO);
+    }
+
+    private VolumeNodes(
+            Publisher publisher,
+            AgentService agents,
+            CommandBroker broker,
+            Semaphore queries,
+            Duration toleratedOutage) {
+        this.queries = queries;
+        this.toleratedOutage = toleratedOutage;
         this.publisher = publisher;
         this.agents = agents;
         this.broker = broker;
     }
 
+    /** For one operation that a user waits for. Background copies end with the session instead, so that they delay no failover. */
+    VolumeNodes toleratingOutages() {
+        return new VolumeNodes(publisher, agents, broker, queries, TrustLimits.KEEP_ALIVE_TIMEOUT);
+    }
+
     public NodeCall open(NodeId node, VolumeCommand.Builder command, AbortCheck abortCheck)
+            throws StatusException, InterruptedException {
+        try {
+            return openOnce(node, command, abortCheck);
+        } catch (NotDelivered _) {
+            return openOnce(node, command, abortCheck);
+        }
+    }
+
+    /** The session ended before the node had opened the command's stream. */
+    private static final class NotDelivered extends StatusException {
+        private static final long serialVersionUID = 1;
+
+        NotDelivered(String hostname) {
+            super(NodeCall.connectionLost(hostname).getStatus());
+        }
+    }
+
+    private NodeCall openOnce(NodeId node, VolumeCommand.Builder command, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
         var hostname = VolumeReasons.name(publisher.state(), node);
         var session = session(node, hostname, abortCheck);
@@ -74,12 +117,24 @@ public final class VolumeNodes {
         var id = UUID.randomUUID().toString();
         // Also check that the node's session is still open, because the command stream does not detect a network
         // partition.
+        var delivered = new AtomicBoolean();
+        var outageLimit = new AtomicReference<>(Deadline.after(toleratedOutage));
         AbortCheck connected = () -> {
             abortCheck.check();
-            if (!agents.session(node).equals(Optional.of(session))) {
+            if (isConnected(node)) {
+                outageLimit.set(Deadline.after(toleratedOutage));
+            }
+            if (agents.session(node).equals(Optional.of(session))) {
+                return;
+            }
+            if (toleratedOutage.isPositive() && !delivered.get() && isRepeatable(command)) {
+                throw new NotDelivered(hostname);
+            }
+            if (toleratedOutage.isZero() || outageLimit.get().hasExpired()) {
                 throw NodeCall.connectionLost(hostname);
             }
         };
+        command.setOutlivesSession(toleratedOutage.isPositive());
         var call = new NodeCall(hostname, connected, () -> broker.forget(id));
         Optional<String> image = command.hasPrefetch()
                 ? Optional.of(command.getPrefetch().getSpec().getContainer().getImage())
@@ -94,6 +149,7 @@ public final class VolumeNodes {
                 throw NodeCall.connectionLost(hostname);
             }
             call.awaitNode();
+            delivered.set(true);
             return call;
         } catch (StatusException | InterruptedException failure) {
             call.close();
@@ -101,12 +157,19 @@ public final class VolumeNodes {
         }
     }
 
+    private static boolean isRepeatable(VolumeCommand.Builder command) {
+        return command.hasList()
+                || command.hasPrefetch()
+                || command.getSync().hasSend()
+                || command.getSync().hasReceive();
+    }
+
     /** Waits for the node's session: a node that is up connects to a new leader within seconds. */
     private AgentSession session(NodeId node, String hostname, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
-        var deadline = Deadline.after(VolumeLimits.NODE_TIMEOUT);
+        var deadline = Deadline.after(VolumeLimits.NODE_TIMEOUT.plus(toleratedOutage));
         var session = agents.session(node);
-        while (session.isEmpty() && isUp(node) && !deadline.hasExpired()) {
+        while (session.isEmpty() && (isUp(node) || mayBeBackSoon(node)) && !deadline.hasExpired()) {
             abortCheck.check();
             TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL_INTERVAL.toNanos());
             session = agents.session(node);
@@ -118,7 +181,15 @@ public final class VolumeNodes {
         if (!Feature.VOLUME_COMMANDS.existsIn(session.get().maxLogFormat())) {
             throw Refusals.refused("the daemon on node " + hostname + " is too old for volume commands; upgrade it");
         }
+        if (toleratedOutage.isPositive()) {
+            reached.add(node);
+        }
         return session.get();
+    }
+
+    /** A node that was down from the start fails an operation at once. */
+    private boolean mayBeBackSoon(NodeId node) {
+        return reached.contains(node);
     }
 
     private boolean isUp(NodeId node) {

@@ -237,6 +237,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase implements 
     }
 
     private VolumeTransfer transfer(Outbox<VolumeProgress> client) {
-        return new VolumeTransfer(publisher, loop, nodes, reservations, cleanup, new ClientProgress(client));
+        return new VolumeTransfer(
+                publisher, loop, nodes.toleratingOutages(), reservations, cleanup, new ClientProgress(client));
     }
 }

@@ -4,6 +4,7 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.SyncCommand;
@@ -87,6 +88,9 @@ final class VolumeSync {
         receive.setCopy(copy).setSender(nodes.peer(from, token));
         var send = SyncSend.newBuilder()
                 .setPass(pass)
+                .setPagedFiles(nodes.syncSession(to)
+                        .filter(session -> Feature.PAGED_FILES.existsIn(session.maxLogFormat()))
+                        .isPresent())
                 .setWithoutEngine(withoutEngine)
                 .setReceiver(nodes.peer(to, token).setAddress(relayed ? "" : nodes.address(to)));
         try (NodeCall target = open(to, SyncCommand.newBuilder().setReceive(receive), abortCheck)) {

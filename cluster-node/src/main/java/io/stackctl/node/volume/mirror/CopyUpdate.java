@@ -1,8 +1,11 @@
 package io.stackctl.node.volume.mirror;
 
 import io.stackctl.node.volume.mirror.Libc.Function;
+import io.stackctl.wire.proto.PagedFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -39,10 +42,31 @@ public final class CopyUpdate implements AutoCloseable {
         }
     }
 
+    /** Updates those of the offered files that are outdated. New ones are left to rsync. */
+    public void updatePages(List<PagedFile> offered, SyncTunnel tunnel) throws IOException, InterruptedException {
+        if (offered.isEmpty()) {
+            return;
+        }
+        var byKey = new HashMap<Long, PagedFile>();
+        offered.forEach(file -> byKey.put(file.getKey(), file));
+        CopiedFile.forEach(copy, file -> {
+            PagedFile source = byKey.get(file.key());
+            if (source != null && isOutdated(file) && file.status().links() == 1) {
+                try (var open = file.directory().openOrCreate(file.name())) {
+                    new PageTarget(open, source, tunnel).update();
+                }
+            }
+        });
+        tunnel.send(SyncTunnel.END_OF_SECTION);
+    }
+
+    private boolean isOutdated(CopiedFile file) {
+        return current.get(file.key()) != file.status().version();
+    }
+
     /** Reads the files that were outdated or written, or else {@code all}. Returns one that differs from the source. */
     public Optional<String> findDifference(boolean all) throws IOException, InterruptedException {
-        return wanted.findDifference(
-                copy, file -> all || current.get(file.key()) != file.status().version());
+        return wanted.findDifference(copy, file -> all || isOutdated(file));
     }
 
     /** Rsync would miss a change that keeps the file's size and mtime. */

@@ -11,6 +11,7 @@ import java.util.function.LongConsumer;
 
 /** Makes one file equal to another, and writes only the blocks that differ. */
 final class FileCopier {
+    private static final int PAGE_BYTES = PageHash.PAGE_BYTES;
     private static final int FICLONE = 0x40049409;
     private static final int PUNCH_HOLE_KEEP_SIZE = 3;
     private static final int SYNC_WRITE_AND_WAIT = 7;
@@ -78,12 +79,24 @@ final class FileCopier {
 
     /** Returns how many bytes of the shared buffer the target now has. */
     private int writeBlock(OpenFile target, long position, int length, long oldSize) throws IOException {
-        boolean same = position < oldSize
-                && libc.call(Function.PREAD, target.descriptor(), oldBlock.address(), length, position) == length
-                && libc.equal(libc.buffer, oldBlock, length);
-        return same
-                ? length
-                : (int) libc.call(Function.PWRITE, target.descriptor(), libc.buffer.address(), length, position);
+        if (position >= oldSize
+                || libc.call(Function.PREAD, target.descriptor(), oldBlock.address(), length, position) != length) {
+            return write(target, position, 0, length);
+        }
+        // A database changes scattered pages, and every page that is written competes with its syncs.
+        for (int start = 0; start < length; ) {
+            int end = start;
+            while (end < length && !libc.equal(libc.buffer, oldBlock, end, Math.min(PAGE_BYTES, length - end))) {
+                end = Math.min(end + PAGE_BYTES, length);
+            }
+            start += end == start ? PAGE_BYTES : write(target, position, start, end);
+        }
+        return length;
+    }
+
+    private int write(OpenFile target, long position, int start, int end) throws IOException {
+        return (int) libc.call(
+                Function.PWRITE, target.descriptor(), libc.buffer.address() + start, end - start, position + start);
     }
 
     /** Creates a symbolic link, device, pipe or socket. */

@@ -156,8 +156,8 @@ final class Libc implements AutoCloseable {
     }
 
     /** Java's own comparison is several times slower until the optimizing compiler has taken it. */
-    boolean equal(Buffer first, Buffer second, long length) {
-        return (int) invoke(Function.MEMCMP, first.address(), second.address(), length) == 0;
+    boolean equal(Buffer first, Buffer second, long offset, long length) {
+        return (int) invoke(Function.MEMCMP, first.address() + offset, second.address() + offset, length) == 0;
     }
 
     private long invoke(Function function, long... arguments) {

@@ -3,6 +3,7 @@ package io.stackctl.node.volume.sync;
 import com.google.protobuf.ByteString;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.volume.mirror.CopyFailure;
+import io.stackctl.node.volume.mirror.SyncTunnel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +38,9 @@ final class Rsync {
     /** A client talks only to a remote shell, so it passes its stdin and stdout on as descriptors 3 and 4. */
     private static final String CLIENT = "exec rsync \"$@\" 3<&0 4>&1 >&2 </dev/null";
 
-    private static final String REMOTE_SHELL = "sh -c 'exec 5<&0 2>/dev/null; cat <&5 >&4 & exec cat <&3 4>&- 5<&-'";
+    /** The {@code cat} of uutils, as in Ubuntu 26.04, would keep the pipe locked while it waits for input. */
+    private static final String REMOTE_SHELL =
+            "sh -c 'exec 5<&0 2>/dev/null; dd bs=64K <&5 >&4 & exec dd bs=64K <&3 4>&- 5<&-'";
 
     /** A database page. By default, rsync would send 32 KiB for each changed page of a 1 GiB file. */
     private static final long MIN_BLOCK_BYTES = 8 << 10;

@@ -10,6 +10,8 @@ import io.stackctl.node.volume.mirror.Mirror;
 import io.stackctl.node.volume.mirror.MirrorCache;
 import io.stackctl.node.volume.mirror.MirrorSet;
 import io.stackctl.node.volume.mirror.MirrorSummary;
+import io.stackctl.node.volume.mirror.PageSource;
+import io.stackctl.node.volume.mirror.SyncTunnel;
 import io.stackctl.volume.VolumeCondition;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.SyncOffer;
@@ -35,9 +37,10 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
         return new SyncSource(runtime, offline, used.through(offline), cache);
     }
 
-    public void send(List<String> volumes, SyncSend.Pass pass, SyncTunnel tunnel)
+    public void send(List<String> volumes, SyncSend command, SyncTunnel tunnel)
             throws IOException, RuntimeFailure, InterruptedException {
         Rsync.requireInstalled();
+        SyncSend.Pass pass = command.getPass();
         Map<String, Path> directories = directories(volumes, pass);
         if (pass == SyncSend.Pass.CONSISTENT) {
             used.recordForEngineOutage(volumes);
@@ -62,7 +65,8 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
                     // Closing the tunnel before the target has confirmed this could drop the offer.
                     var _ = tunnel.receive();
                 } else {
-                    sendVolume(mirror, offer(name, mirror, Objects.requireNonNull(summaries.get(name))), tunnel);
+                    sendVolume(
+                            mirror, offer(name, mirror, Objects.requireNonNull(summaries.get(name))), command, tunnel);
                 }
             }
             requireStoppedIfFinal(volumes, pass);
@@ -157,15 +161,20 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
                 .build();
     }
 
-    private static void sendVolume(Mirror mirror, SyncOffer offer, SyncTunnel tunnel)
+    private static void sendVolume(Mirror mirror, SyncOffer offer, SyncSend command, SyncTunnel tunnel)
             throws IOException, InterruptedException {
-        tunnel.send(offer.toByteString());
+        var pages = new PageSource(mirror.directory());
+        tunnel.send(offer.toBuilder()
+                .addAllPagedFiles(command.getPagedFiles() ? pages.selectFiles() : List.of())
+                .build()
+                .toByteString());
         Path stamps = mirror.directory().resolveSibling(".stamps");
         mirror.writeStamps(stamps);
         try (var input = Files.newInputStream(stamps)) {
             tunnel.sendAll(input);
         }
         tunnel.send(SyncTunnel.END_OF_SECTION);
+        pages.serve(tunnel);
         var unconfirmed = new AtomicBoolean();
         try {
             Rsync.send(mirror.directory(), tunnel, () -> unconfirmed.set(true));

@@ -13,6 +13,7 @@ import io.stackctl.node.volume.mirror.CopyFailure;
 import io.stackctl.node.volume.mirror.CopyUpdate;
 import io.stackctl.node.volume.mirror.MirrorCache;
 import io.stackctl.node.volume.mirror.MirrorSummary;
+import io.stackctl.node.volume.mirror.SyncTunnel;
 import io.stackctl.text.ByteSizes;
 import io.stackctl.wire.proto.SyncOffer;
 import io.stackctl.wire.proto.SyncReceive;
@@ -95,7 +96,7 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
                 FileSystemCalls.delete(spare.directory());
                 throw new CopyFailure("the copy of volume " + name + " differs from the original and was discarded");
             }
-            return offer;
+            return offer.toBuilder().clearPagedFiles().build();
         } catch (CopyFailure failure) {
             // A partial copy shortens the next attempt, but must not keep the disk full.
             if (spare.seal().isEmpty() && DiskUsage.of(store.root()).low()) {
@@ -129,6 +130,7 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
         try (var update = new CopyUpdate(spare.data())) {
             update.prepare(baseline, stamps, sparse);
             Files.move(stamps, spare.stamps(), StandardCopyOption.ATOMIC_MOVE);
+            update.updatePages(offer.getPagedFilesList(), tunnel);
             Rsync.receive(spare.data(), offer.getLargestFile(), sparse, tunnel);
             Optional<String> different = offer.getChecksums() ? update.findDifference(seeded) : Optional.empty();
             if (different.isPresent()) {

@@ -102,6 +102,30 @@ class LeaseGuardsTest {
         assertThat(awaitExit(main)).isEqualTo(TERMINATED);
     }
 
+    /** Opening a pipe blocks as a stalled disk does. */
+    @Test
+    void aLeaseIsRenewedAndEndsWhileTheDiskIsStalled() throws Exception {
+        Process main = runIn(CONTAINER, 1);
+        Await.until(
+                "the renewal is on the disk",
+                () -> directory.resolve("lease").toFile().delete());
+        assertThat(new ProcessBuilder("mkfifo", "lease", "lease.new")
+                        .directory(directory.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+        setUptime(219);
+
+        leases.renew(Duration.ofSeconds(190));
+        leases.renew(Duration.ofSeconds(200));
+        leases.guards().guard(TASK, CONTAINER);
+        awaitSleepingGuard();
+        assertThat(leases.hasExpired(TASK.key())).isFalse();
+
+        setUptime(220);
+        assertThat(awaitExit(main)).isEqualTo(TERMINATED);
+    }
+
     @Test
     void aGuardWithoutAContainerDoesNotDelayTheHostsShutdown() throws Exception {
         leases.guards().guard(TASK, CONTAINER);

@@ -212,7 +212,7 @@ class KnownManagersTest {
     }
 
     @Test
-    void aFailedWriteKeepsTheSavedListAndIsRepeated() throws IOException {
+    void aFailedWriteKeepsTheSavedListAndIsRepeated() throws Exception {
         var file = directory.resolve("managers");
         try (var managers = known(Optional.empty())) {
             var obstacle = Files.createDirectories(directory.resolve("managers.new/obstacle"));
@@ -221,7 +221,10 @@ class KnownManagersTest {
             assertThat(Files.readAllLines(file)).containsExactly(OWN.toString(), address());
 
             Files.delete(obstacle);
-            managers.retrySave();
+            Await.until("the list is saved", () -> {
+                managers.retrySave();
+                return file.toFile().length() == address().length() + 1;
+            });
             assertThat(Files.readAllLines(file)).containsExactly(address());
         }
     }

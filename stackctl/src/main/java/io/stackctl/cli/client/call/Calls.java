@@ -22,11 +22,12 @@ public final class Calls {
     /** Retries for up to {@link Limits#RETRY_TIMEOUT} while there is no leader or the outcome is unknown. */
     public static <T> T withRetries(Call<T> call) throws ClusterException, InterruptedException {
         var retries = new RetryWindow(Limits.RETRY_TIMEOUT);
-        while (true) {
+        for (boolean first = true; ; first = false) {
             try {
                 return once(call);
             } catch (ClusterException failure) {
-                if (failure.reason() != Reason.TRY_AGAIN || !retries.sleepBeforeRetry()) {
+                // Noticing a lost manager can take the whole time limit, and another one must still be tried.
+                if (failure.reason() != Reason.TRY_AGAIN || !(retries.sleepBeforeRetry() || first)) {
                     throw failure;
                 }
             }

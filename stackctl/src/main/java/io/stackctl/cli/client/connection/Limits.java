@@ -77,8 +77,8 @@ public final class Limits {
     /** How long a TCP connection may be idle before a keepalive ping is sent. */
     static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(10);
 
-    /** The timeout for the response to a keepalive ping. A lost host is noticed within {@link #RETRY_TIMEOUT}. */
-    static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(5);
+    /** The timeout for the response to a keepalive ping. TCP needs up to twice an outage's length to resume. */
+    static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(20);
 
     /** The maximum size of a client certificate file, in bytes. */
     static final int MAX_CERTIFICATE_BYTES = 256 << 10;

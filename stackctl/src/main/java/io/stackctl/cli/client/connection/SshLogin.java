@@ -117,7 +117,7 @@ public final class SshLogin {
     List<String> options() {
         var options = new ArrayList<>(List.of("-oConnectTimeout=" + Limits.SSH_CONNECT_TIMEOUT.toSeconds()));
         if (configuration.value("serveraliveinterval").orElse("0").equals("0")) {
-            options.add("-oServerAliveInterval=" + Limits.KEEP_ALIVE_TIMEOUT.toSeconds());
+            options.add("-oServerAliveInterval=" + Limits.KEEP_ALIVE_INTERVAL.toSeconds());
             options.add("-oServerAliveCountMax=2");
         }
         if (userMaster.isEmpty() && privateMaster.isPresent()) {

@@ -109,7 +109,7 @@ class SshConnectionTest {
                 .containsExactly(
                         "/no/such/ssh",
                         "-oConnectTimeout=10",
-                        "-oServerAliveInterval=5",
+                        "-oServerAliveInterval=10",
                         "-oServerAliveCountMax=2",
                         "-T",
                         "-p",

@@ -18,6 +18,7 @@ import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.mirror.MirrorCache;
+import io.stackctl.node.volume.mirror.SyncTunnel;
 import io.stackctl.wire.proto.SyncInstall;
 import io.stackctl.wire.proto.SyncOffer;
 import io.stackctl.wire.proto.SyncReceive;
@@ -522,6 +523,37 @@ class SyncTest {
         Files.setLastModifiedTime(file, mtime);
     }
 
+    @Test
+    void aLargeFileIsUpdatedPageByPage() throws Exception {
+        String overwrite = "dd if=/dev/urandom of=table bs=4K conv=notrunc status=none count=2 seek=";
+        shell(source, "yes row | head -c 65M >table");
+        sync("0", "");
+        int round = 0;
+        for (String change : List.of(
+                overwrite + "0; " + overwrite + "16383",
+                "touch -r table time; " + overwrite + "7; touch -r time table",
+                overwrite + "16640; chmod 600 table",
+                "truncate -s 9000001 table",
+                "truncate -s 8M table; " + overwrite + "2047",
+                "yes more | head -c 1M >>table",
+                "ln table link; " + overwrite + "1",
+                "cp table link.new; mv link.new link; " + overwrite + "3",
+                overwrite + "5")) {
+            shell(source, change);
+            String id = Integer.toString(++round);
+            sync(id, Integer.toString(round - 1));
+
+            assertThat(Commands.run(
+                            "diff",
+                            "-r",
+                            data(source).toString(),
+                            stored("data", id).toString()))
+                    .as(change)
+                    .isZero();
+            assertThat(sentBytes.get()).as(change).isLessThan(256 << 10);
+        }
+    }
+
     private void editFirstOffer(UnaryOperator<SyncOffer.Builder> edit) {
         var edited = new AtomicBoolean();
         link = message -> edited.getAndSet(true)
@@ -551,7 +583,13 @@ class SyncTest {
             var ended = new ExecutorCompletionService<Boolean>(threads);
             var _ = ended.submit(() -> {
                 new SyncSource(new FakeRuntime(OWNER), source, used, cache)
-                        .send(GROUP, pass, new Pipe(back, forward, counting));
+                        .send(
+                                GROUP,
+                                SyncSend.newBuilder()
+                                        .setPass(pass)
+                                        .setPagedFiles(true)
+                                        .build(),
+                                new Pipe(back, forward, counting));
                 return true;
             });
             var _ = ended.submit(() -> {

@@ -1,4 +1,4 @@
-package io.stackctl.node.volume.sync;
+package io.stackctl.node.volume.mirror;
 
 import com.google.protobuf.ByteString;
 import io.stackctl.wire.ArchiveChecksum;
@@ -7,7 +7,7 @@ import java.io.InputStream;
 
 /**
  * The connection between the two nodes of a sync. One thread may send while another receives. For each volume, the
- * source sends an offer, a section with the file stamps, and a section with rsync's output. The target sends only the latter.
+ * source sends an offer, a section with the file stamps, the pages that the target asks for, and a section with rsync's output.
  */
 public interface SyncTunnel {
     ByteString END_OF_SECTION = ByteString.EMPTY;

@@ -1,0 +1,114 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.TestImages;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("cluster")
+class ClusterDisturbanceTest {
+    private static Disturbances faults;
+    private static LabCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        faults = Disturbances.found(3, 0);
+        cluster = faults.cluster();
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.keepLogs("disturbances");
+        faults.close();
+    }
+
+    @Test
+    void aDiskStallThatOutlastsALeaseRestartsNoTask() {
+        Member leader = cluster.leader();
+        cluster.deployed(
+                leader,
+                "leased",
+                "services: {app: {image: '%s', x-lease: 15s, stop_grace_period: 1s, deploy: {replicas: 3}}}"
+                        .formatted(TestImages.IDLE));
+        var before = cluster.containers();
+
+        for (Member member : List.of(cluster.managersBut(leader).getFirst(), leader)) {
+            var stall = CompletableFuture.runAsync(() -> faults.stallDisk(member, 20));
+            // Gives the log and the node something to write.
+            for (int change = 0; change < 3; change++) {
+                leader.good("node", "update", "--label-add", "change=" + change, member.name());
+            }
+            stall.join();
+
+            assertThat(cluster.containers())
+                    .as("after the stall of " + member.name())
+                    .isEqualTo(before);
+        }
+        leader.good("rm", "leased");
+    }
+
+    @Test
+    void commandsAndAMoveSurviveTenSecondsWithoutPackets(@TempDir Path directory) throws Exception {
+        Member leader = cluster.leader();
+        Member source = cluster.managersBut(leader).getFirst();
+        Member target = cluster.managersBut(leader).getLast();
+        String stack = """
+                services:
+                  app:
+                    image: %s
+                    command: [sh, -c, 'i=0; while :; do echo line $$((i+=1)).; sleep 1; done']
+                    stop_grace_period: 0s
+                    volumes: [data:/data]
+                volumes: {data: {}}
+                """.formatted(TestImages.BOX);
+        List.of(leader, target).forEach(other -> leader.good("node", "update", "--availability=pause", other.name()));
+        cluster.deployed(leader, "s", stack);
+        List.of(leader, target).forEach(other -> leader.good("node", "update", "--availability=active", other.name()));
+        Path logs = directory.resolve("logs");
+        Path rows = directory.resolve("rows");
+        Process follower = leader.follow(logs, "logs", "-f", "s_app");
+        try {
+            Process exec =
+                    leader.follow(rows, "exec", "s_app", "sh", "-c", "for i in $(seq 15); do echo row; sleep 1; done");
+            awaitText(rows, "row");
+            awaitText(logs, "line");
+            faults.dropPackets(source, 10);
+
+            assertThat(exec.waitFor()).as(Files.readString(rows)).isZero();
+            assertThat(rows).hasContent("row\n".repeat(15));
+            awaitText(logs, "line 30.");
+            IntStream.range(1, 30).forEach(line -> assertThat(logs).content().containsOnlyOnce("line " + line + "."));
+        } finally {
+            follower.destroy();
+        }
+
+        String checksum = leader.good(
+                "exec", "s_app", "sh", "-c", "head -c 200000000 /dev/urandom >/data/file; md5sum /data/file");
+        Path progress = directory.resolve("move");
+        Process move = leader.follow(progress, "volume", "move", "s_data", target.name());
+        awaitText(progress, "Copying");
+        faults.dropPackets(source, 10);
+
+        assertThat(move.waitFor()).as(Files.readString(progress)).isZero();
+        assertThat(leader.good("exec", "s_app", "md5sum", "/data/file")).isEqualTo(checksum);
+        cluster.awaitWhole();
+    }
+
+    private static void awaitText(Path file, String text) {
+        Await.until(
+                file + " contains " + text,
+                LabCluster.LIMIT,
+                () -> Assertions.contentOf(file.toFile()).contains(text));
+    }
+}
