@@ -9,6 +9,7 @@ import io.stackctl.yaml.Yaml;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -76,11 +77,14 @@ final class ProjectDefaults {
     private static Yaml.Mapping selinuxLabels(Yaml.Mapping service) {
         Yaml.Mapping result = service;
         for (Yaml item : ValueReader.of(service).items("volumes")) {
-            if (item instanceof Yaml.Mapping mount
-                    && Trees.child(mount, "bind").get("selinux").orElse(null) instanceof Yaml option) {
+            if (!(item instanceof Yaml.Mapping mount)) {
+                continue;
+            }
+            Optional<Yaml> option = Trees.child(mount, "bind").get("selinux");
+            if (option.isPresent()) {
                 String key = ProjectLabels.OfTarget.SELINUX.key(
                         ValueReader.of(mount).text("target").orElse(""));
-                result = Trees.put(result, List.of("deploy", "labels", key), option);
+                result = Trees.put(result, List.of("deploy", "labels", key), option.get());
             }
         }
         return result;

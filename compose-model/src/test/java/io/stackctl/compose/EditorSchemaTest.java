@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 class EditorSchemaTest {
     private static final Path SCHEMAS = Path.of("..", "schemas", "compose");
     private static final Path PUBLISHED = SCHEMAS.resolve("stack.schema.json");
-    private static final Path SUPPORT = Path.of("..", "docs", "compose-support.md");
+
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z.0-9_-]+)` \\| (\\w+) \\| (.*)\\|$");
 
     /** A Markdown link. Editors cannot resolve relative links, so descriptions keep only the link text. */
@@ -136,7 +136,7 @@ class EditorSchemaTest {
 
     private static Map<String, String> notes() throws IOException {
         Map<String, String> notes = new HashMap<>();
-        Matcher rows = ROW.matcher(Files.readString(SUPPORT));
+        Matcher rows = ROW.matcher(SupportDocumentTest.withSchemaNames());
         while (rows.find()) {
             String text = rows.group(3).strip().replace("`", "").replaceAll(LINK, "$1");
             notes.put(rows.group(1), rows.group(2) + (text.isEmpty() ? "" : ": " + text));

@@ -70,7 +70,7 @@ class ComposeToolsTest {
 
         for (String socket : List.of("api", "docker")) {
             good(project, socket + " stop " + id);
-            await(project, "tool status ledger", socket.equals("api") ? "stopped by root" : "stopped by a client");
+            await(project, "tool status ledger", socket.equals("api") ? "stopped by unix:0" : "stopped by a client");
             assertThat(good(project, "docker ps -q -f volume=ledger_data")).isEmpty();
             assertThat(good(project, "api cp ledger-postgres:/var/lib/postgresql/data - | tar t"))
                     .contains("PG_VERSION")

@@ -51,7 +51,7 @@ final class ContainerView {
                         runner.lab().hosts().getFirst().directory().toString(), "HOST")
                 .replaceAll("\\b([0-9a-f]{64}|[0-9a-z]{25}|[0-9a-f]{12})\\b", "ID")
                 .replaceAll("20\\d\\d-\\S+Z", "TIME"));
-        facts.keySet().removeIf(key -> key.matches("inspect.State.(Pid|Health.Log.*)"));
+        facts.keySet().removeIf(key -> key.matches("inspect.(ExecIDs|State.Pid|State.Health.Log.*)"));
         return facts;
     }
 

@@ -78,7 +78,26 @@ record DeliberateDifference(String topic, List<String> patterns) {
                     "owner./private.conf: 1000:1000 600 <> 1000:0 600"));
 
     /** These are in {@code docs/differences.md}. */
-    static final List<DeliberateDifference> OF_STACK_CONTAINERS = List.of(/*S*/ );
+    static final List<DeliberateDifference> OF_STACK_CONTAINERS = List.of(
+            new DeliberateDifference("Container labels", "Config.Labels.io.stackctl.*: .none. <> .*"),
+            new DeliberateDifference("Container logs", "HostConfig.LogConfig.Config.max-(file|size): .none. <> .*"),
+            new DeliberateDifference(
+                    "Engine settings",
+                    "Config.StopTimeout: .none. <> 3",
+                    "HostConfig.Isolation: default <> .none.",
+                    "HostConfig.RestartPolicy.Name: .none. <> no"),
+            new DeliberateDifference(
+                    "Sources of mounts",
+                    "(HostConfig.)?Mounts./(etc/resolv.conf|run/secrets/token|script).*: .none. <> .*"),
+            new DeliberateDifference(
+                    "Addresses and DNS",
+                    "HostConfig.Dns(Options)?: .none. <> .*",
+                    "ResolvConfPath: .*",
+                    "resolver: nameserver 127.0.0.11 (.*) <> nameserver \\S+ \\1 attempts:5",
+                    "HostConfig.NetworkMode: default <> mall_default",
+                    "interfaces: eth0 eth1 lo <> eth0 lo",
+                    "NetworkSettings.Networks.mall_default.(Gateway|IPAMConfig.IPv4Address|IPAddress|MacAddress): .*",
+                    "hosts: (.*) \\S+ ID <> \\1 \\S+ ID"));
 
     DeliberateDifference(String topic, String... patterns) {
         this(topic, List.of(patterns));

@@ -51,6 +51,7 @@ import io.stackctl.wire.proto.ResolveImageMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -169,9 +170,10 @@ public final class EditScenario {
             case REBALANCE -> handlers.query(new RebalanceServices(handlers.id(), List.of(), false));
             case BREAK -> world.nodeBehaviors.put(new NodeId(target), command.value());
             case REPAIR -> world.nodeBehaviors.remove(new NodeId(target));
-            case CRASH -> world.agents.get(new NodeId(target)).crashAll();
+            case CRASH ->
+                Objects.requireNonNull(world.agents.get(new NodeId(target))).crashAll();
             case REBOOT ->
-                Optional.of(world.agents.get(new NodeId(target)))
+                Optional.ofNullable(world.agents.get(new NodeId(target)))
                         .filter(Agent::up)
                         .ifPresent(agent -> agent.reconnect(true));
             case ELECT -> world.leader.change();

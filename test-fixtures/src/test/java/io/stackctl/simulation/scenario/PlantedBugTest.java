@@ -54,7 +54,7 @@ class PlantedBugTest {
                         .mapToObj(seed -> catchThrowable(
                                 () -> EditScenario.run(seed, EditScript.of(seed), new Coverage(), Optional.of(bug))))
                         .filter(thrown -> thrown instanceof Violation
-                                && thrown.getMessage().contains(violation))
+                                && String.valueOf(thrown.getMessage()).contains(violation))
                         .findFirst())
                 .isPresent();
     }
