@@ -86,8 +86,8 @@ final class LateCrashes {
         if (!SlotHealth.isLongRunning(draft.spec(task))) {
             return task.alive() || task.status().at().isAfter(time);
         }
-        return task.occupiesSlot()
-                && task.status().runningSince().map(time::isBefore).orElse(true);
+        Instant startedBy = task.status().runningSince().orElseGet(() -> ProgressDeadline.of(draft.spec(task), task));
+        return task.occupiesSlot() && time.isBefore(startedBy);
     }
 
     private static boolean hasSucceeded(Service service) {

@@ -148,11 +148,13 @@ final class Restarter implements Stage {
      * within the rollout's monitor period. Resets that count if the current rollout did not create the task.
      */
     private static Attempts countEarlyFailure(TickDraft draft, Service service, Place place, Task ended) {
-        if (!(service.progress() instanceof Progress.Rolling rolling)
-                || ended.creationOrder().compareTo(rolling.startPosition()) < 0) {
+        if (!(service.progress() instanceof Progress.Rolling rolling)) {
             return ended.attempts().early(0);
         }
+        int before = ended.creationOrder().compareTo(rolling.startPosition()) < 0
+                ? 0
+                : ended.attempts().early();
         int increment = RolloutMonitor.endedEarly(draft, service, rolling, place, ended) ? 1 : 0;
-        return ended.attempts().early(ended.attempts().early() + increment);
+        return ended.attempts().early(before + increment);
     }
 }

@@ -115,7 +115,7 @@ final class RolloutMonitor {
      * earlier crash. A successful exit also counts, unless the restart policy lets tasks complete or runs them periodically.
      */
     static boolean endedEarly(TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
-        if (!createdByRollout(draft, service, rolling, task) || !countsAsFailure(draft.spec(service), task)) {
+        if (!countsAsFailure(draft.spec(service), task) || !startedByRollout(draft, service, rolling, task)) {
             return false;
         }
         if (task.phase().failure()
@@ -128,6 +128,14 @@ final class RolloutMonitor {
                 .runningSince()
                 .map(since -> !task.status().at().isAfter(since.plus(monitor)))
                 .orElse(true);
+    }
+
+    /** A retry also starts the tasks that were waiting for their backoff. */
+    private static boolean startedByRollout(TickDraft draft, Service service, Progress.Rolling rolling, Task task) {
+        return createdByRollout(draft, service, rolling, task)
+                || (SlotHealth.restarts(task) > 0
+                        && !task.notBefore().isBefore(rolling.startedAt())
+                        && onlyRetries(draft, service, rolling));
     }
 
     private static boolean countsAsFailure(ServiceSpec spec, Task task) {

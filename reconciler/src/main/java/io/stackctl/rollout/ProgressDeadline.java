@@ -37,8 +37,9 @@ public final class ProgressDeadline {
      * @param timeout when the deploy of a project times out, which also ends the wait for an unhealthy task
      */
     public static Instant of(ServiceSpec spec, Progress.Rolling rolling, Task task, Optional<Instant> timeout) {
-        boolean keepsFailing = task.attempts().consecutive() >= Limits.RESTARTS_AT_POLICY_DELAY;
         boolean crashLooping = task.attempts().early() > Limits.RESTARTS_AT_POLICY_DELAY;
+        // One longer run resets the count of failures in a row, but must not extend the rollout.
+        boolean keepsFailing = task.attempts().consecutive() >= (crashLooping ? 1 : Limits.RESTARTS_AT_POLICY_DELAY);
         Instant from = keepsFailing
                 ? rolling.startedAt()
                 : Collections.max(List.of(rolling.startedAt(), task.createdAt(), task.notBefore()));

@@ -70,7 +70,10 @@ final class MonitorKept implements Invariant {
                 .values()
                 .filter(run -> run.phase() == Phase.COMPLETE
                         && run.slot().equals(task.slot())
-                        && run.version().equals(task.version()))
+                        && world.state
+                                .spec(run.spec())
+                                .container()
+                                .equals(world.state.spec(task.spec()).container()))
                 .anyMatch(run -> run.status()
                         .runningSince()
                         .filter(since -> !run.status().at().isBefore(since.plus(policy.monitor())))
