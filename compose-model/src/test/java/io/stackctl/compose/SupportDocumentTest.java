@@ -58,9 +58,12 @@ class SupportDocumentTest {
         });
     }
 
-    /** The schema has one definition for update_config and rollback_config. */
+    /** The page with a row for every attribute. The schema has one definition for update_config and rollback_config. */
     static String withSchemaNames() throws IOException {
-        return Files.readString(DOCUMENT).replace("\n| `update_config.", "\n| `rollout.");
+        return Pattern.compile("(?m)^Also (supported|ignored): (.*)\\.$")
+                .matcher(Files.readString(DOCUMENT))
+                .replaceAll(list -> list.group(2).replaceAll("(`[^`]+`)(, )?", "| $1 | " + list.group(1) + " | |\n"))
+                .replace("\n| `update_config.", "\n| `rollout.");
     }
 
     private static SortedMap<String, String> rows() throws IOException {
