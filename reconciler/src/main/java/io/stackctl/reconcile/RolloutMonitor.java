@@ -115,7 +115,7 @@ final class RolloutMonitor {
      * earlier crash. A successful exit also counts, unless the restart policy lets tasks complete or runs them periodically.
      */
     static boolean endedEarly(TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
-        if (!countsAsFailure(draft.spec(service), task) || !startedByRollout(draft, service, rolling, task)) {
+        if (!countsAsFailure(draft.spec(service), task) || !isJudgedByRollout(draft, service, rolling, task)) {
             return false;
         }
         if (task.phase().failure()
@@ -130,12 +130,10 @@ final class RolloutMonitor {
                 .orElse(true);
     }
 
-    /** A retry also starts the tasks that were waiting for their backoff. */
-    private static boolean startedByRollout(TickDraft draft, Service service, Progress.Rolling rolling, Task task) {
+    /** A retry also judges the restarts that it found waiting or running. */
+    private static boolean isJudgedByRollout(TickDraft draft, Service service, Progress.Rolling rolling, Task task) {
         return createdByRollout(draft, service, rolling, task)
-                || (SlotHealth.restarts(task) > 0
-                        && !task.notBefore().isBefore(rolling.startedAt())
-                        && onlyRetries(draft, service, rolling));
+                || (SlotHealth.restarts(task) > 0 && onlyRetries(draft, service, rolling));
     }
 
     private static boolean countsAsFailure(ServiceSpec spec, Task task) {
