@@ -31,7 +31,6 @@ final class SoakOperator {
     private static final String TIMEOUT = "--timeout=3m";
 
     private final LabCluster lab;
-    private final Disturbances faults;
     private final SoakCluster cluster;
     private final SoakClient client;
     private final SoakLedger ledger;
@@ -45,9 +44,8 @@ final class SoakOperator {
     record Step(String name, int commands, Consumer<Random> action) {}
 
     /** Deploys the stack and the project, and starts the client. */
-    SoakOperator(Disturbances faults, SoakCluster cluster, SoakClient client, SoakLedger ledger, Path directory) {
-        this.faults = faults;
-        this.lab = faults.cluster();
+    SoakOperator(LabCluster lab, SoakCluster cluster, SoakClient client, SoakLedger ledger, Path directory) {
+        this.lab = lab;
         this.cluster = cluster;
         this.client = client;
         this.ledger = ledger;
@@ -90,9 +88,22 @@ final class SoakOperator {
                 new Step("rollback", 3, _ -> rollBackToPrunedImage()),
                 new Step("demote", 2, this::demoteAndPromote),
                 new Step("rejoin", 4, this::leaveAndRejoin),
-                new Step("stall", 1, random -> restartsNoTask(() -> faults.stallDisk(anyMember(random), 20))),
-                new Step("blip", 1, random -> restartsNoTask(() -> faults.dropPackets(anyMember(random), 2))),
                 new Step("reboot", 1, this::reboot));
+    }
+
+    List<Step> stepsWith(Disturbances faults) {
+        return Stream.concat(
+                        steps().stream(),
+                        Stream.of(
+                                new Step(
+                                        "stall",
+                                        1,
+                                        random -> restartsNoTask(() -> faults.stallDisk(anyMember(random), 20))),
+                                new Step(
+                                        "blip",
+                                        1,
+                                        random -> restartsNoTask(() -> faults.dropPackets(anyMember(random), 2)))))
+                .toList();
     }
 
     /** Checks that the cluster runs what the files declare, with every acknowledged record. */

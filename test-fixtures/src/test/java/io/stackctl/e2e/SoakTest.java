@@ -55,7 +55,7 @@ class SoakTest {
             try {
                 var cluster = new SoakCluster(lab, log);
                 cluster.beginStep(Optional.empty(), 0);
-                run(cluster, new SoakOperator(faults, cluster, client, ledger, directory));
+                run(cluster, faults, new SoakOperator(lab, cluster, client, ledger, directory));
             } catch (RuntimeException | AssertionError failure) {
                 log.print("FAILED: " + failure);
                 recordState(lab);
@@ -67,14 +67,14 @@ class SoakTest {
         }
     }
 
-    private void run(SoakCluster cluster, SoakOperator operator) {
+    private void run(SoakCluster cluster, Disturbances faults, SoakOperator operator) {
         var random = new Random(seed);
         var turns = new ArrayList<Turn>();
         int count = 0;
         operator.verify();
         do {
             if (turns.isEmpty()) {
-                turns.addAll(round(operator.steps(), random));
+                turns.addAll(round(operator.stepsWith(faults), random));
             }
             var turn = turns.removeFirst();
             // Each step has its own generator, so that what one step draws cannot shift the later ones.
