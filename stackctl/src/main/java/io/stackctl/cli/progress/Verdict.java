@@ -3,11 +3,13 @@ package io.stackctl.cli.progress;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.rollout.Thresholds;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayList;
@@ -130,12 +132,23 @@ public sealed interface Verdict {
             return verdict;
         }
         for (ServiceState service : status.services()) {
-
             if (expected.onlyRestarts(service.name()) && hasUnrecoveredSlot(status, service)) {
                 return new Failed("service " + service.shortName() + " did not recover with a new attempt", List.of());
             }
         }
-        return brokenService(status, expected).orElse(verdict);
+        boolean undecided = !expected.planUnknown()
+                && status.services().stream()
+                        .anyMatch(service -> expected.changes(service.name()) && hasRelapsed(status, service));
+        return brokenService(status, expected).orElse(undecided ? new InProgress() : verdict);
+    }
+
+    /** A replica that seemed to have recovered has crashed again. Its current run shows whether that is a loop. */
+    private static boolean hasRelapsed(StackStatus status, ServiceState service) {
+        return SlotHealth.isKeptRunning(service.spec())
+                && Place.all(service.tasks()).stream()
+                        .anyMatch(place -> place.newest().serving() instanceof Serving.In
+                                && place.newest().attempts().total() >= Thresholds.CRASH_LOOP
+                                && SlotHealth.isOnProbation(service.spec(), place, place.newest(), status.at()));
     }
 
     /** Names the first service that does not work, and for which waiting is pointless. */
