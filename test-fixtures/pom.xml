@@ -88,6 +88,8 @@
               <groups>(${it.groups}) &amp; !exclusive &amp; !shared-lab</groups>
               <jvm>${project.basedir}/isolated/bin/java</jvm>
               <forkCount>2</forkCount>
+              <!-- The data plane tests can leave pooled threads in their own namespaces, so they run after those that start daemons. -->
+              <runOrder>alphabetical</runOrder>
             </configuration>
           </execution>
           <execution>

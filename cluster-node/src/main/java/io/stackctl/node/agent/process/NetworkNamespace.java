@@ -28,10 +28,15 @@ public final class NetworkNamespace {
      */
     public static <T> T call(long pid, Callable<T> work) throws IOException, InterruptedException {
         var result = new FutureTask<>(() -> {
-            if (!enter(pid)) {
+            if (!enter(Long.toString(pid))) {
                 throw new IOException("cannot enter the network namespace of process " + pid);
             }
-            return work.call();
+            try {
+                return work.call();
+            } finally {
+                // Waking a virtual thread can start a carrier thread, which would stay in this namespace.
+                var _ = enter("self");
+            }
         });
         Thread.ofPlatform().daemon().name("network-namespace").start(result);
         try {
@@ -44,7 +49,7 @@ public final class NetworkNamespace {
         }
     }
 
-    private static boolean enter(long pid) {
+    private static boolean enter(String pid) {
         try (var arena = Arena.ofConfined()) {
             int file = (int) OPEN.invokeExact(arena.allocateFrom("/proc/" + pid + "/ns/net"), O_CLOEXEC);
             if (file < 0) {
