@@ -90,7 +90,7 @@ class IncidentCommandsTest {
         cluster.engine().succeed(FakeRuntime.Verb.START);
         run(0, deploy("app:2", ""));
 
-        assertThat(run(4, "status shop")).contains("revision 2,", "app:2", "1/1", "recovering");
+        assertThat(run(0, "status shop")).contains("revision 2,", "app:2", "1/1", "converged");
     }
 
     private String deploy(String image, String key) throws IOException {
