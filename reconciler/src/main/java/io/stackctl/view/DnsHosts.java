@@ -114,6 +114,7 @@ final class DnsHosts {
                         id.substring(0, Math.min(SHORT_ID_LENGTH, id.length())).toLowerCase(Locale.ROOT));
         var aliases = Stream.of(shortId, TaskHostname.of(state, task, spec), composeName(task, spec))
                 .flatMap(Optional::stream)
+                .distinct()
                 .toList();
         var stack = Namespace.of(spec).map(label -> label.toLowerCase(Locale.ROOT));
         var hostState = stateOf(task);

@@ -97,7 +97,7 @@ class DeployGuaranteesTest {
         deployed("deaf", file.formatted(TestImages.BOX, "8080", port, "1m"), "");
         var before = containers("deaf");
 
-        var ended = deploy("deaf", file.formatted(TestImages.BOX, "127.0.0.1:8080", port, "10s"), "");
+        var ended = deploy("deaf", file.formatted(TestImages.BOX, "127.0.0.1:8080", port, "20s"), "");
 
         assertThat(ended.code()).as(ended.all()).isEqualTo(3);
         assertThat(ended.errors()).contains("not listening on port 8080");
