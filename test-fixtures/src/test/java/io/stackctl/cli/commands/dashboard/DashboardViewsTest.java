@@ -277,11 +277,11 @@ class DashboardViewsTest {
                   web: {image: "app:1", deploy: {update_config: {monitor: 1ms}, restart_policy: {delay: 1ms}}}
                 """);
         // A task that outlasts its monitor period has recovered. This change starts no rollout.
-dashboard.deploy("loop", """
+        dashboard.deploy("loop", """
                 services:
                   web: {image: "app:1", deploy: {update_config: {monitor: 5m}, restart_policy: {delay: 1ms}}}
                 """);
-for (int round = 0; round < 2; round++) {
+        for (int round = 0; round < 2; round++) {
             var task = dashboard.runningTask("loop_web", "app:1");
             dashboard.cluster().engine().exit(task, 0);
             Await.until(
