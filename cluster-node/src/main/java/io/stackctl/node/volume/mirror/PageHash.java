@@ -6,8 +6,8 @@ import java.nio.ByteOrder;
 import java.util.stream.LongStream;
 
 /**
- * Compares the pages of two nodes. Databases overwrite scattered pages, and rsync searches for each at every byte offset, which
- * is many times slower. This is the NH hash with a random key, so it is independent of the checksum that verifies the result.
+ * Compares the pages of two nodes. Databases overwrite scattered pages, and rsync searches for each at every byte offset.
+ * This is the NH hash with a random key, so it is independent of the checksum that verifies the result.
  */
 final class PageHash {
     static final int PAGE_BYTES = 4 << 10;
