@@ -36,15 +36,7 @@ public final class RegistryAccess {
     private static final Pattern CREDENTIALS =
             Pattern.compile("(?i)(\\b(?:basic|bearer)\\s+)[a-z0-9+/=._~-]{8,}|(://)[^/@\\s]+(?=@)");
 
-    /** The wording of Go's HTTP client, for which the engine has no status code. */
-    private static final Pattern NO_CONNECTION = Pattern.compile("dial tcp|while waiting for connection");
-
     private RegistryAccess() {}
-
-    /** Whether the message quotes an engine that could not connect to the registry. */
-    public static boolean isConnectionFailure(String message) {
-        return NO_CONNECTION.matcher(message).find();
-    }
 
     /** Whether the message quotes a registry that refused access. */
     public static boolean isDenial(String message) {
