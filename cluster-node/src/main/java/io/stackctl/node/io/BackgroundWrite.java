@@ -2,11 +2,15 @@ package io.stackctl.node.io;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Lets a thread that must not wait for a stalled disk update a file. Only the newest of the waiting writes runs. */
 public final class BackgroundWrite {
     /** Long enough for a working disk, and well below the election timeout and the heartbeat interval. */
     private static final Duration MAX_WAIT = Duration.ofMillis(200);
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackgroundWrite.class);
 
     private Optional<Runnable> waiting = Optional.empty();
     private boolean running;
@@ -34,7 +38,11 @@ public final class BackgroundWrite {
 
     private void drain() {
         for (Optional<Runnable> write = next(); write.isPresent(); write = next()) {
-            write.get().run();
+            try {
+                write.get().run();
+            } catch (RuntimeException bug) {
+                LOG.error("a background write failed", bug);
+            }
         }
     }
 
