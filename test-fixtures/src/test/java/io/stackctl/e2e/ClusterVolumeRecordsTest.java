@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestImages;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -44,6 +45,21 @@ class ClusterVolumeRecordsTest {
     void stop() {
         cluster.keepLogs("volume-records");
         cluster.close();
+    }
+
+    @Test
+    void aProjectWarnsOfANodeThatItCannotCheckForOtherWriters() {
+        Path file = manager.write("unchecked.yml", STACK.formatted(TestImages.IDLE, "replicated", "{}"));
+        worker.daemon().kill();
+        try {
+            assertThat(manager.run("diff", "--project", "--resolve-image", "never", "-c", file.toString(), "unchecked")
+                            .all())
+                    .contains("cannot check whether Compose still writes", worker.name());
+        } finally {
+            worker.startDaemon();
+            worker.awaitDaemon();
+            cluster.awaitWhole();
+        }
     }
 
     @Test

@@ -41,22 +41,26 @@ final class ForeignWriters {
                 .build();
         var refusals = new TreeSet<String>();
         var warnings = new TreeSet<String>();
-        nodes.queryNodes(
-                        node -> written.stream().anyMatch(storage -> mayBeOn(state, storage, node)),
-                        query,
-                        VolumeLimits.DISCOVERY_TIMEOUT)
-                .volumes()
-                .forEach((node, found) -> {
-                    for (Storage storage : written) {
-                        List<String> writers = found.getOrDefault(
-                                        storage.source(), EngineVolumeMessage.getDefaultInstance())
-                                .getContainersList();
-                        if (!writers.isEmpty() && mayBeOn(state, storage, node)) {
-                            (storage.exclusive() ? refusals : warnings)
-                                    .add(describe(storage, VolumeReasons.name(state, node), writers));
-                        }
-                    }
-                });
+        VolumeNodes.QueryResults results = nodes.queryNodes(
+                node -> written.stream().anyMatch(storage -> mayBeOn(state, storage, node)),
+                query,
+                VolumeLimits.DISCOVERY_TIMEOUT);
+        if (written.stream().anyMatch(Storage::exclusive)) {
+            results.failures()
+                    .values()
+                    .forEach(cause -> warnings.add(
+                            "cannot check whether Compose still writes to the project's volumes: " + cause));
+        }
+        results.volumes().forEach((node, found) -> {
+            for (Storage storage : written) {
+                List<String> writers = found.getOrDefault(storage.source(), EngineVolumeMessage.getDefaultInstance())
+                        .getContainersList();
+                if (!writers.isEmpty() && mayBeOn(state, storage, node)) {
+                    (storage.exclusive() ? refusals : warnings)
+                            .add(describe(storage, VolumeReasons.name(state, node), writers));
+                }
+            }
+        });
         if (!refusals.isEmpty()) {
             throw Refusals.refused(String.join("\n", refusals));
         }
