@@ -140,6 +140,16 @@ class FailedDeployTest {
     }
 
     @Test
+    void theReasonWhyATaskNeverServedIsNamed() {
+        var deaf = service("web")
+                .version(2)
+                .progress(PAUSED)
+                .task(task(2, Phase.STARTING).id("new2").version(2).error("not listening on port 80"));
+        cluster.states.add(status(105, StackPhase.PAUSED, deaf.build()));
+        assertThat(deploy("plain").err()).contains("x-progress-deadline: not listening on port 80\n");
+    }
+
+    @Test
     void aTaskThatNeverServesIsBlamedOnTheDeadline() {
         var stuck = service("web")
                 .version(2)

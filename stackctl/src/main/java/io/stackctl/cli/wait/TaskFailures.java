@@ -33,10 +33,10 @@ final class TaskFailures {
     private final Map<String, GroupKey> keysByTask = new HashMap<>();
 
     /**
-     * The tasks that were seen unhealthy, by task ID. They are recorded because a task's error is cleared when a
+     * The tasks that were seen unhealthy or not listening, by task ID. They are recorded because a task's error is cleared when a
      * rollback stops it.
      */
-    private final Map<String, Task> unhealthyTasks = new HashMap<>();
+    private final Map<String, Task> unreadyTasks = new HashMap<>();
 
     /** The tasks of slots that were already broken, by task ID. A rollback may remove them before the wait ends. */
     private final Map<String, Task> tasksInBrokenSlots = new HashMap<>();
@@ -74,6 +74,7 @@ final class TaskFailures {
             if (!first.phase().failure() && first.phase() != Phase.COMPLETE) {
                 return "a task was not serving within x-progress-deadline"
                         + first.blockedMessage()
+                                .or(first.status()::error)
                                 .map(message -> ": " + TaskDescriptions.oneLine(message))
                                 .orElse("");
             }
@@ -109,10 +110,12 @@ final class TaskFailures {
         if (SlotHealth.inheritsFailures(task.attempts()) && tasksInBrokenSlots.size() < Limits.MAX_FAILED_TASKS) {
             tasksInBrokenSlots.put(task.id().value(), task);
         }
-        if (task.status().unhealthy() && unhealthyTasks.size() < Limits.MAX_FAILED_TASKS) {
-            unhealthyTasks.put(task.id().value(), task);
-        } else if (task.alive() && !task.status().unhealthy()) {
-            unhealthyTasks.remove(task.id().value());
+        boolean hasProblem = task.status().unhealthy()
+                || (task.phase() == Phase.STARTING && task.status().error().isPresent());
+        if (hasProblem && unreadyTasks.size() < Limits.MAX_FAILED_TASKS) {
+            unreadyTasks.put(task.id().value(), task);
+        } else if (task.alive() && !hasProblem) {
+            unreadyTasks.remove(task.id().value());
         }
     }
 
@@ -144,7 +147,7 @@ final class TaskFailures {
     private Optional<Group> group(String id, List<Task> tasks) {
         return Optional.ofNullable(keysByTask.get(id))
                 .map(groups::get)
-                .or(() -> Optional.ofNullable(unhealthyTasks.get(id)).map(task -> new Group("", task, 1)))
+                .or(() -> Optional.ofNullable(unreadyTasks.get(id)).map(task -> new Group("", task, 1)))
                 .or(() -> tasks.stream()
                         .filter(task -> task.id().value().equals(id))
                         // Skip a live task that replaced a failed task. It is not the cause: the message names it only

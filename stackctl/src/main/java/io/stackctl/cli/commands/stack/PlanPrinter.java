@@ -245,7 +245,8 @@ public final class PlanPrinter {
                 .collect(Collectors.joining(", "));
         var waiting = plan.placement().waiting();
         if (!nodes.isEmpty() || waiting.isEmpty()) {
-            lines.add("Placement: ok" + (nodes.isEmpty() ? "" : " (" + nodes + ")"));
+            lines.add((waiting.isEmpty() ? "Placement: ok" : "Placement: incomplete")
+                    + (nodes.isEmpty() ? "" : " (" + nodes + ")"));
         }
         waiting.forEach(wait -> lines.add("! placement: %s of %s would stay pending: %s"
                 .formatted(count(wait.tasks(), "task", "tasks"), wait.service(), wait.reason())));
