@@ -118,7 +118,11 @@ class MembershipTest {
             awaitLocked(away);
 
             away.stop();
+            List<String> formerKeys = keys(second).lines().toList();
             var next = first.good("swarm", "unlock-key", "--rotate", "-q");
+            assertThat(formerKeys)
+                    .as("a reachable manager has the new key when the command returns")
+                    .doesNotContain(keys(second).lines().toList().getLast());
             var before = keys(away);
             away.start();
             assertThat(away.send(next + "\n", "swarm", "unlock").err()).contains("invalid key provided");

@@ -97,7 +97,17 @@ final class AutolockKeeper implements AutoCloseable {
     }
 
     void start() {
+        manager.unlockKeys().attach(this::applyCurrent);
         thread.start();
+    }
+
+    /** A starting manager replays old entries, whose autolock settings must not be applied. */
+    private void applyCurrent() throws InterruptedException {
+        if (store.awaitFresh()) {
+            synchronized (this) {
+                apply(manager.state());
+            }
+        }
     }
 
     private void run() {
@@ -111,9 +121,8 @@ final class AutolockKeeper implements AutoCloseable {
                                 ? MemberLimits.KEY_CLEANUP_INTERVAL
                                 : MemberLimits.CONNECTION_CHECK_INTERVAL);
                 last = state.revision();
-                // A starting manager replays old entries, whose autolock settings must not be applied.
-                if (!isApplied(state) && store.awaitFresh()) {
-                    apply(manager.state());
+                if (!isApplied(state)) {
+                    applyCurrent();
                 }
                 if (keys.hasOlderKeys() && nextAttempt.hasExpired()) {
                     nextAttempt = Deadline.after(MemberLimits.KEY_CLEANUP_INTERVAL);

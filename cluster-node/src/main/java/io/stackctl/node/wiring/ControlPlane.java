@@ -14,6 +14,7 @@ import io.stackctl.node.control.access.CallAuthorizer;
 import io.stackctl.node.control.api.ControlService;
 import io.stackctl.node.control.api.Diagnosis;
 import io.stackctl.node.control.api.StackLocks;
+import io.stackctl.node.control.api.UnlockKeyRollout;
 import io.stackctl.node.control.event.EventLog;
 import io.stackctl.node.control.event.EventService;
 import io.stackctl.node.control.exec.CommandService;
@@ -110,6 +111,7 @@ public final class ControlPlane implements AutoCloseable {
     private final Notifier notifier;
     private final Forwarding forwarding;
     private final Freshness freshness;
+    private final UnlockKeyRollout unlockKeys;
     private final Peers peers;
     private final VoterReconciler voters;
 
@@ -165,6 +167,7 @@ public final class ControlPlane implements AutoCloseable {
                 new Certificates(publisher::state, peers::voterIncarnation, InstantSource.system(), credentials);
         this.certificateService = new CertificateService(publisher, loop, leader, certificates, InstantSource.system());
         this.renewals = new RenewalService(self, certificates);
+        this.unlockKeys = new UnlockKeyRollout(peers);
         var diagnosis = new Diagnosis(peers, publisher::state, agents::clocks, InstantSource.system());
         this.control = new ControlService(
                 self,
@@ -176,6 +179,7 @@ public final class ControlPlane implements AutoCloseable {
                 locks,
                 certificates,
                 diagnosis,
+                unlockKeys,
                 new ReachableManagers(peers.quorum()),
                 new PortCheck(publisher::state, agents.hostSurvey()),
                 new VolumeDiscovery(publisher, agents, commandBroker),
@@ -210,6 +214,10 @@ public final class ControlPlane implements AutoCloseable {
         var memo = new Memo(Limits.TASKS_PER_TICK);
         var cron = new CronEvaluator();
         return (state, observed, ids) -> Reconciler.tick(state, observed.with(cron), ids, memo);
+    }
+
+    public UnlockKeyRollout unlockKeys() {
+        return unlockKeys;
     }
 
     /** Opens the store. Leader election proceeds asynchronously. */

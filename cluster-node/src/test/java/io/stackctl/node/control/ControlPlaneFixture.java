@@ -23,6 +23,7 @@ import io.stackctl.fixtures.node.MemoryStore;
 import io.stackctl.node.control.api.ControlService;
 import io.stackctl.node.control.api.Diagnosis;
 import io.stackctl.node.control.api.StackLocks;
+import io.stackctl.node.control.api.UnlockKeyRollout;
 import io.stackctl.node.control.leader.LeaderAddress;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.leader.ReachableManagers;
@@ -134,6 +135,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 locks,
                 certificates,
                 diagnosis,
+                new UnlockKeyRollout(peers),
                 new ReachableManagers(peers.quorum()),
                 new PortCheck(publisher::state, agents.hostSurvey()),
                 new VolumeDiscovery(publisher, agents, commandBroker),

@@ -55,6 +55,7 @@ final class ClusterCalls {
     private final ClientCertificateCalls clients;
     private final ReachableManagers managers;
     private final DemotionCheck demotions;
+    private final UnlockKeyRollout unlockKeys;
 
     ClusterCalls(
             NodeId self,
@@ -63,7 +64,9 @@ final class ClusterCalls {
             Certificates certificates,
             ClientCertificateCalls clients,
             ReachableManagers managers,
-            DemotionCheck demotions) {
+            DemotionCheck demotions,
+            UnlockKeyRollout unlockKeys) {
+        this.unlockKeys = unlockKeys;
         this.demotions = demotions;
         this.clients = clients;
         this.managers = managers;
@@ -153,6 +156,9 @@ final class ClusterCalls {
                 message.hasVolumeFailover() ? Optional.of(message.getVolumeFailover()) : Optional.empty(),
                 message.hasLogRotation() ? Optional.of(message.getLogRotation()) : Optional.empty(),
                 message.hasImageCleanup() ? Optional.of(message.getImageCleanup()) : Optional.empty())));
+        if (message.hasAutolock()) {
+            unlockKeys.applyEverywhere();
+        }
         var reply = UpdateClusterReply.newBuilder().setRevision(revision.value());
         if (revealsKey) {
             UnlockKeys.of(publisher.state()).map(UnlockKey::text).ifPresent(reply::setUnlockKey);
@@ -196,6 +202,7 @@ final class ClusterCalls {
         if (message.getRotate()) {
             Replies.await(loop.submit(
                     new ClusterRequests.RotateUnlockKey(new RequestId(message.getRequestId()), UnlockKey.create())));
+            unlockKeys.applyEverywhere();
         }
         return UnlockKeyReply.newBuilder()
                 .setUnlockKey(

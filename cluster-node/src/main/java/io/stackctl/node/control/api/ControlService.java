@@ -115,6 +115,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     private final ContentCalls contents;
     private final NetworkCalls networks;
     private final Diagnosis diagnosis;
+    private final UnlockKeyRollout unlockKeys;
     private final LeaderAddress leader;
     private final ReachableManagers managers;
 
@@ -128,6 +129,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             StackLocks locks,
             Certificates certificates,
             Diagnosis diagnosis,
+            UnlockKeyRollout unlockKeys,
             ReachableManagers managers,
             PortCheck ports,
             VolumeSurvey volumes,
@@ -135,6 +137,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         this.managers = managers;
         this.leader = leader;
         this.diagnosis = diagnosis;
+        this.unlockKeys = unlockKeys;
         this.self = self;
         this.publisher = publisher;
         this.loop = loop;
@@ -147,7 +150,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         this.contents = new ContentCalls(publisher, loop, parts);
         this.networks = new NetworkCalls(publisher, loop, parts);
         this.clients = new ClientCertificateCalls(publisher, loop, certificates, InstantSource.system());
-        this.cluster = new ClusterCalls(self, publisher, loop, certificates, clients, managers, demotions);
+        this.cluster = new ClusterCalls(self, publisher, loop, certificates, clients, managers, demotions, unlockKeys);
     }
 
     @Override
@@ -362,7 +365,12 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void diagnose(DiagnoseRequest message, StreamObserver<DiagnoseReply> observer) {
-        Replies.respond(observer, () -> diagnosis.diagnose(message.getDepth(), loop));
+        Replies.respond(observer, () -> {
+            if (message.getApplyUnlockKey()) {
+                unlockKeys.applyLocally();
+            }
+            return diagnosis.diagnose(message.getDepth(), loop);
+        });
     }
 
     @Override
