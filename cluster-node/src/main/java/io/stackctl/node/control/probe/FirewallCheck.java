@@ -63,7 +63,7 @@ final class FirewallCheck {
                 .values()
                 .filter(node -> alwaysProxied || isInProxyMode(node))
                 .collect(Collectors.toMap(Node::id, _ -> query));
-        return findings(survey.query(queries, SurveyLimits.PORT_CHECK_TIMEOUT)).stream()
+        return findings(survey.query(queries, SurveyLimits.FIREWALL_CHECK_TIMEOUT)).stream()
                 .map(blocked -> blocked.getProblem() + "; " + blocked.getRemedy())
                 .toList();
     }

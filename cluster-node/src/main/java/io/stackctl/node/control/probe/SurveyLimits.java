@@ -19,8 +19,11 @@ final class SurveyLimits {
     /** Number of other nodes that a single node is tested against, in both directions. */
     static final int SINGLE_NODE_CHECK_TARGETS = 3;
 
-    /** How long a change waits for nodes to report whether its new ports are free. */
-    static final Duration PORT_CHECK_TIMEOUT = Duration.ofSeconds(2);
+    /** How long a change waits for nodes to report whether its new ports are free. A busy node needs seconds to find a port's holder. */
+    static final Duration PORT_CHECK_TIMEOUT = Duration.ofSeconds(6);
+
+    /** Short, because the check only warns, and runs at every deploy. */
+    static final Duration FIREWALL_CHECK_TIMEOUT = Duration.ofSeconds(2);
 
     /** How long an operator's host check waits for the nodes' reports. */
     static final Duration HOST_CHECK_TIMEOUT = Duration.ofSeconds(5);
