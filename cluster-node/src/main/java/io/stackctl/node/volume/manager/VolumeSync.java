@@ -85,7 +85,7 @@ final class VolumeSync {
             throws StatusException, InterruptedException {
         nodes.requireExactSync(from, to, abortCheck);
         String token = UUID.randomUUID().toString();
-        receive.setCopy(copy).setSender(nodes.peer(from, token));
+        receive.setCopy(copy).setBackground(pass == SyncSend.Pass.CONSISTENT).setSender(nodes.peer(from, token));
         var send = SyncSend.newBuilder()
                 .setPass(pass)
                 .setPagedFiles(nodes.syncSession(to)

@@ -76,6 +76,7 @@ record OpenFile(Libc libc, long descriptor) implements AutoCloseable {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
+        CopyPacer.beforeRead();
         long wanted = Math.min(end - position, Libc.BUFFER_BYTES);
         long length = libc.call(Function.PREAD, descriptor, libc.buffer.address(), wanted, position);
         return libc.buffer.bytes().slice(0, (int) length);

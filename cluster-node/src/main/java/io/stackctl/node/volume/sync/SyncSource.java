@@ -6,6 +6,7 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.mirror.ConsistentCopy;
+import io.stackctl.node.volume.mirror.CopyPacer;
 import io.stackctl.node.volume.mirror.Mirror;
 import io.stackctl.node.volume.mirror.MirrorCache;
 import io.stackctl.node.volume.mirror.MirrorSet;
@@ -50,7 +51,8 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
         MirrorSet set = cache.acquire(engine, directories, MirrorCache.Use.SYNC);
         try {
             var _ = cache.requireRoomToFill(set);
-            Map<String, MirrorSummary> summaries = set.scratch().runWithSpaceCheck(() -> update(set, pass));
+            Map<String, MirrorSummary> summaries = set.scratch()
+                    .runWithSpaceCheck(() -> CopyPacer.run(pass == SyncSend.Pass.CONSISTENT, () -> update(set, pass)));
             if (!directories(volumes, pass).equals(directories)) {
                 throw new IOException("a volume was created or removed during the copy");
             }
@@ -162,7 +164,7 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
     }
 
     private static void sendVolume(Mirror mirror, SyncOffer offer, SyncSend command, SyncTunnel tunnel)
-            throws IOException, InterruptedException {
+            throws IOException, RuntimeFailure, InterruptedException {
         var pages = new PageSource(mirror.directory());
         tunnel.send(offer.toBuilder()
                 .addAllPagedFiles(command.getPagedFiles() ? pages.selectFiles() : List.of())
@@ -174,7 +176,10 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
             tunnel.sendAll(input);
         }
         tunnel.send(SyncTunnel.END_OF_SECTION);
-        pages.serve(tunnel);
+        var _ = CopyPacer.run(command.getPass() == SyncSend.Pass.CONSISTENT, () -> {
+            pages.serve(tunnel);
+            return true;
+        });
         var unconfirmed = new AtomicBoolean();
         try {
             Rsync.send(mirror.directory(), tunnel, () -> unconfirmed.set(true));

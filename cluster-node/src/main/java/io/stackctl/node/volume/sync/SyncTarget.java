@@ -10,6 +10,7 @@ import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.files.TreeDigest;
 import io.stackctl.node.volume.mirror.CopyBaseline;
 import io.stackctl.node.volume.mirror.CopyFailure;
+import io.stackctl.node.volume.mirror.CopyPacer;
 import io.stackctl.node.volume.mirror.CopyUpdate;
 import io.stackctl.node.volume.mirror.MirrorCache;
 import io.stackctl.node.volume.mirror.MirrorSummary;
@@ -87,10 +88,10 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
             throws IOException, InterruptedException {
         try {
             String tree = SupervisedWork.call(
-                    () -> {
+                    () -> CopyPacer.run(command.getBackground(), () -> {
                         update(name, offer, spare, kept, tunnel);
                         return MirrorSummary.read(spare.data()).digest();
-                    },
+                    }),
                     () -> requireSpace(name, 0));
             if (!tree.equals(offer.getTree())) {
                 FileSystemCalls.delete(spare.directory());
