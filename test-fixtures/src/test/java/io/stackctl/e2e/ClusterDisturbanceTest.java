@@ -3,6 +3,7 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestImages;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("cluster")
 class ClusterDisturbanceTest {
@@ -58,11 +61,13 @@ class ClusterDisturbanceTest {
         leader.good("rm", "leased");
     }
 
-    @Test
-    void commandsAndAMoveSurviveTenSecondsWithoutPackets(@TempDir Path directory) throws Exception {
-        Member leader = cluster.leader();
-        Member source = cluster.managersBut(leader).getFirst();
-        Member target = cluster.managersBut(leader).getLast();
+    @ParameterizedTest(name = "the leader loses its packets: {0}")
+    @ValueSource(booleans = {false, true})
+    void commandsAndAMoveSurviveTenSecondsWithoutPackets(boolean ofLeader, @TempDir Path directory) throws Exception {
+        Member source = cluster.managersBut(cluster.leader()).getFirst();
+        Member target = cluster.managersBut(cluster.leader()).getLast();
+        String name = ofLeader ? "leader" : "follower";
+        String app = name + "_app";
         String stack = """
                 services:
                   app:
@@ -72,37 +77,51 @@ class ClusterDisturbanceTest {
                     volumes: [data:/data]
                 volumes: {data: {}}
                 """.formatted(TestImages.BOX);
-        List.of(leader, target).forEach(other -> leader.good("node", "update", "--availability=pause", other.name()));
-        cluster.deployed(leader, "s", stack);
-        List.of(leader, target).forEach(other -> leader.good("node", "update", "--availability=active", other.name()));
+        cluster.managersBut(source)
+                .forEach(other -> target.good("node", "update", "--availability=pause", other.name()));
+        cluster.deployed(target, name, stack);
+        cluster.managersBut(source)
+                .forEach(other -> target.good("node", "update", "--availability=active", other.name()));
+        String checksum =
+                target.good("exec", app, "sh", "-c", "head -c 200000000 /dev/urandom >/data/file; md5sum /data/file");
+
         Path logs = directory.resolve("logs");
         Path rows = directory.resolve("rows");
-        Process follower = leader.follow(logs, "logs", "-f", "s_app");
+        Path archive = directory.resolve("archive");
+        Process follower = target.follow(logs, "logs", "-f", app);
         try {
             Process exec =
-                    leader.follow(rows, "exec", "s_app", "sh", "-c", "for i in $(seq 15); do echo row; sleep 1; done");
+                    target.follow(rows, "exec", app, "sh", "-c", "for i in $(seq 15); do echo row; sleep 1; done");
             awaitText(rows, "row");
             awaitText(logs, "line");
-            faults.dropPackets(source, 10);
-
+            Process copy = target.follow(archive, "cp", app + ":/data/file", "-");
+            Await.until(
+                    "the copy has begun",
+                    LabCluster.LIMIT,
+                    () -> archive.toFile().length() > 0);
+            faults.dropPackets(ofLeader ? cluster.leader() : source, 10);
             assertThat(exec.waitFor()).as(Files.readString(rows)).isZero();
             assertThat(rows).hasContent("row\n".repeat(15));
-            awaitText(logs, "line 30.");
-            IntStream.range(1, 30).forEach(line -> assertThat(logs).content().containsOnlyOnce("line " + line + "."));
+            assertThat(copy.waitFor()).isZero();
+            assertThat(Commands.output("sh", "-c", "tar -xOf \"$0\" | md5sum", archive.toString())
+                            .getFirst())
+                    .startsWith(checksum.substring(0, 32));
+            awaitText(logs, "line 40.");
+            IntStream.range(1, 40).forEach(line -> assertThat(logs).content().containsOnlyOnce("line " + line + "."));
         } finally {
             follower.destroy();
         }
 
-        String checksum = leader.good(
-                "exec", "s_app", "sh", "-c", "head -c 200000000 /dev/urandom >/data/file; md5sum /data/file");
-        Path progress = directory.resolve("move");
-        Process move = leader.follow(progress, "volume", "move", "s_data", target.name());
-        awaitText(progress, "Copying");
-        faults.dropPackets(source, 10);
-
-        assertThat(move.waitFor()).as(Files.readString(progress)).isZero();
-        assertThat(leader.good("exec", "s_app", "md5sum", "/data/file")).isEqualTo(checksum);
         cluster.awaitWhole();
+        Member silent = ofLeader ? cluster.leader() : source;
+        Path progress = directory.resolve("move");
+        Process move = target.follow(progress, "volume", "move", name + "_data", target.name());
+        awaitText(progress, "Copying");
+        faults.dropPackets(silent, 10);
+        assertThat(move.waitFor()).as(Files.readString(progress)).isZero();
+        assertThat(target.good("exec", app, "md5sum", "/data/file")).isEqualTo(checksum);
+        cluster.awaitWhole();
+        target.good("rm", name);
     }
 
     private static void awaitText(Path file, String text) {

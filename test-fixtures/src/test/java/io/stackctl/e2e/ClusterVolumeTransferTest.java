@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -122,11 +123,24 @@ class ClusterVolumeTransferTest {
 
         interrupt(requested, target, Process::destroyForcibly);
         assertThat(interrupt(requested, target, _ -> source.restartDaemon()))
-                .contains("lost the connection to node " + source.name());
+                .contains("lost the connection to node " + source.name(), "The transfer did not finish");
         assertThat(interrupt(requested, target, _ -> target.restartDaemon()))
                 .contains("lost the connection to node " + target.name());
-        assertThat(interrupt(requested, target, _ -> cluster.leader().restartDaemon()))
-                .contains("The transfer did not finish");
+        interrupt(requested, target, client -> {
+            Member lost = cluster.leader();
+            lost.daemon().kill();
+            Await.until(
+                    "the client tries to resume",
+                    LabCluster.LIMIT,
+                    () -> Assertions.contentOf(requested
+                                    .host()
+                                    .directory()
+                                    .resolve("move.log")
+                                    .toFile())
+                            .contains("resuming the move"));
+            client.destroyForcibly();
+            lost.startDaemon();
+        });
 
         var volume = data(target, "faults_data").resolveSibling(".").normalize();
         target.host().run("mount -t tmpfs -o size=2m full %1$s; mkdir %1$s/_data".formatted(volume));

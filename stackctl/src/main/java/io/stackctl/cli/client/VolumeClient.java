@@ -4,6 +4,7 @@ import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.call.RetryWindow;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.ClusterException.Reason;
 import io.stackctl.cli.client.connection.Limits;
@@ -244,17 +245,36 @@ public final class VolumeClient {
     /** Moves a volume to another node. {@code useExisting} switches to the data that the target node already has. */
     public void move(String name, String from, String to, boolean useExisting, WriteOptions options, Progress progress)
             throws ClusterException, InterruptedException {
-        streamProgress(
-                VolumesGrpc.newBlockingV2Stub(channel)
-                        .moveVolume(MoveVolumeRequest.newBuilder()
-                                .setName(name)
-                                .setFrom(from)
-                                .setTo(to)
-                                .setUseExisting(useExisting)
-                                .setReplace(options.replace())
-                                .setDetach(options.detach())
-                                .build()),
-                progress);
+        var request = MoveVolumeRequest.newBuilder()
+                .setName(name)
+                .setFrom(from)
+                .setTo(to)
+                .setUseExisting(useExisting)
+                .setReplace(options.replace())
+                .setDetach(options.detach());
+        try {
+            streamProgress(VolumesGrpc.newBlockingV2Stub(channel).moveVolume(request.build()), progress);
+        } catch (ClusterException failure) {
+            if (failure.reason() != Reason.TRY_AGAIN || useExisting) {
+                throw failure;
+            }
+            progress.warning("resuming the move, because the connection or the leader was lost");
+            resume(request.setResumed(true).build(), progress);
+        }
+    }
+
+    private void resume(MoveVolumeRequest request, Progress progress) throws ClusterException, InterruptedException {
+        var retries = new RetryWindow(Limits.RETRY_TIMEOUT);
+        while (true) {
+            try {
+                streamProgress(VolumesGrpc.newBlockingV2Stub(channel).moveVolume(request), progress);
+                return;
+            } catch (ClusterException failure) {
+                if (failure.reason() != Reason.TRY_AGAIN || !retries.sleepBeforeRetry()) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     /** Replaces the volume and the others of its group with their standby copy. */

@@ -187,7 +187,7 @@ public final class Forwarding implements ServerInterceptor {
             relay.start(channel.get());
             // If packets to the leader are dropped, the call neither completes nor fails, so watch for a new leader.
             while (!relay.awaitEnd(LEADER_CHECK_INTERVAL)) {
-                if (leaders.hasChanged(channel.get())) {
+                if (relay.needsLeader() && leaders.hasChanged(channel.get())) {
                     relay.abandon();
                 }
             }

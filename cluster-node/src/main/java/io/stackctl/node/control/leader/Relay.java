@@ -11,6 +11,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.wire.proto.ExecInput;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -25,6 +26,7 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
     private volatile Optional<ClientCall<Q, R>> outgoing = Optional.empty();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean closedByLeader;
+    private volatile boolean needsLeader = true;
 
     Relay(ServerCall<Q, R> caller, Metadata headers) {
         this.caller = caller;
@@ -64,6 +66,11 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
         outgoing.ifPresent(call -> call.cancel("the target is no longer the leader", null));
     }
 
+    /** A former leader still relays a command in a container. Keepalive pings end the call if it is lost. */
+    boolean needsLeader() {
+        return needsLeader;
+    }
+
     /** Waits for the call to end. Returns false on timeout. */
     boolean awaitEnd(Duration timeout) throws InterruptedException {
         return ended.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -78,6 +85,10 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
 
     @Override
     public void onMessage(Q message) {
+        if (message instanceof ExecInput input && input.hasStart()) {
+            // The clients of these two reconnect.
+            needsLeader = input.getStart().hasRun() || input.getStart().hasWatch();
+        }
         var call = outgoing.orElseThrow();
         call.sendMessage(message);
         if (call.isReady()) {

@@ -30,6 +30,7 @@ import io.stackctl.wire.proto.VolumeWrite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -45,7 +46,25 @@ record VolumeTransfer(
         SyncReservations reservations,
         SyncCleanup cleanup,
         ClientProgress client) {
+    /** If this manager loses its leadership, the client is told to try again. */
     void move(MoveVolumeRequest request) throws StatusException, InterruptedException {
+        OptionalLong term = loop.leaderTerm();
+        try {
+            if (!request.getResumed() || !new InterruptedMove(publisher, nodes, client, request).finish()) {
+                attemptMove(request);
+            }
+        } catch (StatusException failure) {
+            if (term.isPresent() && term.equals(loop.leaderTerm())) {
+                throw failure;
+            }
+            throw Status.UNAVAILABLE
+                    .withDescription("the leader has changed")
+                    .withCause(failure)
+                    .asException();
+        }
+    }
+
+    private void attemptMove(MoveVolumeRequest request) throws StatusException, InterruptedException {
         var state = publisher.state();
         var name = Refusals.requireValidName(request.getName());
         var lookup = new VolumeLookup(state, nodes, name);

@@ -1,0 +1,82 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.wire.proto.MoveVolumeRequest;
+import io.stackctl.wire.retry.Deadline;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/** Finds out what is left to do of a move that lost its leader. */
+record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress client, MoveVolumeRequest request) {
+    private static final Duration TIMEOUT = Limits.VOLUME_TRANSFER_LEASE.multipliedBy(2);
+
+    /** Returns false if the volume must still be copied. */
+    boolean finish() throws StatusException, InterruptedException {
+        var deadline = Deadline.after(TIMEOUT);
+        while (!canContinue(lookup())) {
+            client.sleepOrTimeOut(
+                    deadline,
+                    "volume " + request.getName()
+                            + " is still busy, or a node of the move is not ready; run the command again");
+        }
+        VolumeLookup lookup = lookup();
+        NodeId target = newLocation(lookup).orElse(null);
+        if (target == null) {
+            return false;
+        }
+        client.reportCommitted(
+                "Volume " + request.getName() + " is on node " + VolumeReasons.name(lookup.state(), target));
+        if (!request.getDetach()) {
+            var affected = new AffectedServices(publisher, client, target);
+            affected.find(lookup.state(), LiveMove.group(lookup.state(), request.getName(), target), target);
+            affected.awaitRunning();
+        }
+        return true;
+    }
+
+    private VolumeLookup lookup() {
+        return new VolumeLookup(publisher.state(), nodes, request.getName());
+    }
+
+    private Optional<NodeId> newLocation(VolumeLookup lookup) throws StatusException {
+        SortedSet<NodeId> current = lookup.currentNodes();
+        if (!request.getFrom().isEmpty() && current.contains(lookup.resolveNode(request.getFrom()))) {
+            return Optional.empty();
+        }
+        if (!request.getTo().isEmpty()) {
+            return Optional.of(lookup.resolveNode(request.getTo())).filter(current::contains);
+        }
+        return current.stream()
+                .findFirst()
+                .filter(_ -> current.size() == 1 && !request.getFrom().isEmpty());
+    }
+
+    private boolean canContinue(VolumeLookup lookup) throws StatusException {
+        if (newLocation(lookup).isPresent()) {
+            return true;
+        }
+        ClusterState state = lookup.state();
+        return state.volumes()
+                        .get(request.getName())
+                        .filter(LocalVolume::hasTransferOrRestore)
+                        .isEmpty()
+                && isReady(state, lookup.require(request.getFrom(), "--from"))
+                && (request.getTo().isEmpty() || isReady(state, lookup.resolveNode(request.getTo())));
+    }
+
+    private boolean isReady(ClusterState state, NodeId id) {
+        return nodes.isConnected(id)
+                && state.nodes()
+                        .get(id)
+                        .filter(node -> node.status().state() == Node.State.READY)
+                        .isPresent();
+    }
+}
