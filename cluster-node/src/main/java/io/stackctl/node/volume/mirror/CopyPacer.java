@@ -44,7 +44,11 @@ public final class CopyPacer {
         }
     }
 
-    static void beforeRead() throws InterruptedException {
+    public static boolean isActive() {
+        return CURRENT.get().isPresent();
+    }
+
+    public static void beforeRead() throws InterruptedException {
         CopyPacer pacer = CURRENT.get().orElse(null);
         if (pacer == null || !pacer.slice.hasExpired()) {
             return;

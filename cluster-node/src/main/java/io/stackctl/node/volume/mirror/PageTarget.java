@@ -17,14 +17,11 @@ record PageTarget(OpenFile file, PagedFile wanted, SyncTunnel tunnel) {
         if (file.status().size() > wanted.getSize()) {
             libc.call(Libc.Function.FTRUNCATE, file.descriptor(), wanted.getSize());
         }
-        for (long offset = 0; offset < wanted.getSize(); offset += PageHash.SEGMENT_BYTES) {
-            var request = PageChecksums.newBuilder()
-                    .setKey(wanted.getKey())
-                    .setOffset(offset)
-                    .setSeed(SEEDS.nextLong());
-            new PageHash(request.getSeed())
-                    .forEachPage(file, offset, (_, _, checksum) -> request.addChecksums(checksum));
-            tunnel.send(request.build().toByteString());
+        PageChecksums request = readSegment(0);
+        while (request.getOffset() < wanted.getSize()) {
+            tunnel.send(request.toByteString());
+            // Both nodes read at the same time.
+            request = readSegment(request.getOffset() + PageHash.SEGMENT_BYTES);
             for (ByteString message = tunnel.receive(); !message.isEmpty(); message = tunnel.receive()) {
                 write(ChangedPages.parseFrom(message));
             }
@@ -33,6 +30,15 @@ record PageTarget(OpenFile file, PagedFile wanted, SyncTunnel tunnel) {
             wanted.getMtimeSeconds(), wanted.getMtimeNanos(), wanted.getMtimeSeconds(), wanted.getMtimeNanos()
         });
         libc.call(Libc.Function.UTIMENSAT, OpenFile.AT_FDCWD, libc.string(file.path()), libc.buffer.address(), 0);
+    }
+
+    private PageChecksums readSegment(long offset) throws IOException, InterruptedException {
+        var request = PageChecksums.newBuilder()
+                .setKey(wanted.getKey())
+                .setOffset(offset)
+                .setSeed(SEEDS.nextLong());
+        new PageHash(request.getSeed()).forEachPage(file, offset, (_, _, checksum) -> request.addChecksums(checksum));
+        return request.build();
     }
 
     /** A page that arrives or is written incompletely fails the verification of the file. */

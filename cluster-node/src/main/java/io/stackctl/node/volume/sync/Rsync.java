@@ -3,6 +3,7 @@ package io.stackctl.node.volume.sync;
 import com.google.protobuf.ByteString;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.volume.mirror.CopyFailure;
+import io.stackctl.node.volume.mirror.CopyPacer;
 import io.stackctl.node.volume.mirror.SyncTunnel;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -117,11 +118,12 @@ final class Rsync {
                         Thread.ofPlatform().daemon().name("rsync").factory());
                 var rsync = ChildProcess.startTiedToThread(command, directory, Map.of())) {
             var ended = new ExecutorCompletionService<Boolean>(pumps);
+            boolean background = CopyPacer.isActive();
             try {
-                var _ = ended.submit(() -> {
+                var _ = ended.submit(() -> CopyPacer.run(background, () -> {
                     feed(rsync, tunnel);
                     return true;
-                });
+                }));
                 var _ = ended.submit(() -> {
                     tunnel.sendAll(rsync.output());
                     endOfOutput.run();
@@ -148,6 +150,7 @@ final class Rsync {
     private static void feed(ChildProcess rsync, SyncTunnel tunnel) throws IOException, InterruptedException {
         ByteString data;
         do {
+            CopyPacer.beforeRead();
             data = tunnel.receive();
             try {
                 data.writeTo(rsync.input());

@@ -109,14 +109,17 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
 
     private void update(String name, SyncOffer offer, SyncedCopy spare, Optional<SyncedCopy> kept, SyncTunnel tunnel)
             throws IOException, InterruptedException {
-        long growth = Math.max(0, offer.getDiskBytes() - diskBytes(spare));
+        long spareBytes = diskBytes(spare);
+        long growth = Math.max(0, offer.getDiskBytes() - spareBytes);
         cache.makeRoom(growth);
         requireSpace(name, growth);
         Optional<CopyBaseline> baseline = spare.baseline();
         spare.unseal();
-        boolean seeded =
-                Files.notExists(spare.data()) && kept.isPresent() && kept.get().isComplete();
+        boolean seeded = kept.isPresent()
+                && kept.get().isComplete()
+                && (Files.notExists(spare.data()) || hasOutgrownSpare(spareBytes, diskBytes(kept.get()), offer));
         if (seeded) {
+            FileSystemCalls.delete(spare.data());
             copyLocally(kept.get(), spare);
             baseline = kept.get().baseline().map(known -> new CopyBaseline(known.stamps(), Instant.MAX));
         }
@@ -141,6 +144,11 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
                                 + " differs from the original, so the copy is not used; if this repeats, check the disks and memory of both nodes");
             }
         }
+    }
+
+    /** The new data, which the kept copy already has, would cross the network a second time. */
+    private static boolean hasOutgrownSpare(long spareBytes, long keptBytes, SyncOffer offer) {
+        return spareBytes < keptBytes / 2 && keptBytes <= offer.getDiskBytes();
     }
 
     /** Only if needed, because preallocated files get holes too. Version 1.1.0 does not send the zero tails that an update needs. */

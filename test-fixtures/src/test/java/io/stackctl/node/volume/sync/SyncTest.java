@@ -200,6 +200,17 @@ class SyncTest {
     }
 
     @Test
+    void aBulkLoadCrossesTheNetworkOnce() throws Exception {
+        sync("1", "");
+        shell(source, "head -c 4M /dev/urandom >table");
+        sync("2", "1");
+        sync("3", "2");
+        assertThat(sentBytes).hasValueLessThan(40_000);
+        assertThat(stored("data", "3").resolve("table"))
+                .hasSameBinaryContentAs(data(source).resolve("table"));
+    }
+
+    @Test
     void aSparseFileThatAppearsLaterKeepsItsHoles() throws Exception {
         sync("1", "");
         shell(source, "truncate -s 16M sparse; echo end >>sparse");
