@@ -4,7 +4,6 @@ import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.stackctl.cli.client.call.Calls;
-import io.stackctl.cli.client.call.RetryWindow;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.ClusterException.Reason;
 import io.stackctl.cli.client.connection.Limits;
@@ -46,6 +45,9 @@ import java.util.function.Consumer;
 public final class VolumeClient {
     /** Deleting a large volume takes minutes. */
     private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(11);
+
+    private static final int MAX_MOVE_ATTEMPTS = 10;
+    private static final Duration MOVE_RETRY_DELAY = Duration.ofSeconds(2);
 
     private final Channel channel;
 
@@ -252,28 +254,20 @@ public final class VolumeClient {
                 .setUseExisting(useExisting)
                 .setReplace(options.replace())
                 .setDetach(options.detach());
-        try {
-            streamProgress(VolumesGrpc.newBlockingV2Stub(channel).moveVolume(request.build()), progress);
-        } catch (ClusterException failure) {
-            if (failure.reason() != Reason.TRY_AGAIN || useExisting) {
-                throw failure;
-            }
-            progress.warning("resuming the move, because the connection or the leader was lost");
-            resume(request.setResumed(true).build(), progress);
-        }
-    }
-
-    private void resume(MoveVolumeRequest request, Progress progress) throws ClusterException, InterruptedException {
-        var retries = new RetryWindow(Limits.RETRY_TIMEOUT);
-        while (true) {
+        for (int attempt = 1; ; attempt++) {
             try {
-                streamProgress(VolumesGrpc.newBlockingV2Stub(channel).moveVolume(request), progress);
+                streamProgress(VolumesGrpc.newBlockingV2Stub(channel).moveVolume(request.build()), progress);
                 return;
             } catch (ClusterException failure) {
-                if (failure.reason() != Reason.TRY_AGAIN || !retries.sleepBeforeRetry()) {
+                if (failure.reason() != Reason.TRY_AGAIN || useExisting || attempt == MAX_MOVE_ATTEMPTS) {
                     throw failure;
                 }
             }
+            if (!request.getResumed()) {
+                progress.warning("resuming the move, because the connection or the leader was lost");
+                request.setResumed(true);
+            }
+            Thread.sleep(MOVE_RETRY_DELAY);
         }
     }
 
