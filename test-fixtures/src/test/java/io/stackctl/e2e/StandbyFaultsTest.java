@@ -184,7 +184,8 @@ class StandbyFaultsTest {
         String rows = write();
         String move = "volume move --detach s_data " + target.daemon.id();
         interrupt(move, victim, Step.HALF_INSTALLED);
-        if (victim != Victim.SOURCE) {
+        // After the loss of the leader, the command resumes by itself.
+        if (victim == Victim.TARGET) {
             assertRunsOn(source, rows);
             rows = write();
             leader.good(move);
