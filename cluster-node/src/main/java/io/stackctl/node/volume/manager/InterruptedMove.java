@@ -12,7 +12,7 @@ import io.stackctl.wire.proto.MoveVolumeRequest;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 
 /** Finds out what is left to do of a move that lost its leader. */
 record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress client, MoveVolumeRequest request) {
@@ -47,7 +47,7 @@ record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress cl
     }
 
     private Optional<NodeId> newLocation(VolumeLookup lookup) throws StatusException {
-        SortedSet<NodeId> current = lookup.currentNodes();
+        Set<NodeId> current = lookup.currentNodes();
         if (!request.getFrom().isEmpty() && current.contains(lookup.resolveNode(request.getFrom()))) {
             return Optional.empty();
         }
