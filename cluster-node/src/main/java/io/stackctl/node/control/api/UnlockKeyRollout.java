@@ -41,7 +41,7 @@ public final class UnlockKeyRollout {
 
     void applyEverywhere() throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (Peer voter : peers.quorum().get().map(Quorum::responsiveVoters).orElse(List.of())) {
+            for (Peer voter : peers.quorum().get().map(Quorum::voters).orElse(List.of())) {
                 if (!voter.equals(peers.self())) {
                     threads.execute(() -> applyOn(voter.node()));
                 }

@@ -48,7 +48,10 @@ record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress cl
 
     private Optional<NodeId> newLocation(VolumeLookup lookup) throws StatusException {
         Set<NodeId> current = lookup.currentNodes();
-        if (!request.getFrom().isEmpty() && current.contains(lookup.resolveNode(request.getFrom()))) {
+        boolean mayStillBeOnSource = request.getFrom().isEmpty()
+                ? current.size() > 1
+                : current.contains(lookup.resolveNode(request.getFrom()));
+        if (mayStillBeOnSource) {
             return Optional.empty();
         }
         if (!request.getTo().isEmpty()) {
