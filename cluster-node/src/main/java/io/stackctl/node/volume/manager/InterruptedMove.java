@@ -6,6 +6,7 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.MoveVolumeRequest;
@@ -28,6 +29,7 @@ record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress cl
                             + " is still busy, or a node of the move is not ready; run the command again");
         }
         VolumeLookup lookup = lookup();
+        warnOfFailover(lookup.state());
         NodeId target = newLocation(lookup).orElse(null);
         if (target == null) {
             return false;
@@ -40,6 +42,19 @@ record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress cl
             affected.awaitRunning();
         }
         return true;
+    }
+
+    /** If the lost leader had the volume, its standby may have taken over instead of the move. */
+    private void warnOfFailover(ClusterState state) throws StatusException, InterruptedException {
+        Optional<StandbyState.Failover> recent = state.volumes()
+                .get(request.getName())
+                .flatMap(LocalVolume::standby)
+                .flatMap(StandbyState::lastFailover)
+                .filter(failover -> failover.at().isAfter(state.at().minus(TIMEOUT.multipliedBy(2))));
+        if (recent.isPresent()) {
+            client.warn("volume " + request.getName() + " has just failed over to its data of "
+                    + recent.get().dataAt() + "; any later writes are only in its old copy");
+        }
     }
 
     private VolumeLookup lookup() {
