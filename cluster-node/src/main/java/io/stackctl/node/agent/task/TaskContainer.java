@@ -8,6 +8,7 @@ import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.spec.StoredReference;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,6 +123,25 @@ public final class TaskContainer {
             restoreName(found.get(), name);
         }
         return found;
+    }
+
+    /** Inspects a new container. The failure limits how often a runner recreates one that is missing or dead. */
+    ContainerState requireUsable(TaskAssignment task, String created) throws RuntimeFailure {
+        ContainerState container = context.runtime()
+                .inspect(created)
+                .orElseThrow(() -> new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the new container was removed"));
+        if (container.condition() != Condition.DEAD) {
+            return container;
+        }
+        context.runtime().remove(created);
+        String image = task.spec().container().image();
+        throw new RuntimeFailure(
+                RuntimeFailure.Kind.BROKEN,
+                "the engine cannot use the new container, so its image may be damaged;"
+                        + " if it can be pulled again, run on the node: docker image rm "
+                        + StoredReference.parse(image)
+                                .map(StoredReference::engineName)
+                                .orElse(image));
     }
 
     /** Renames the container back, because logs, exec and DNS identify a container by its name. */

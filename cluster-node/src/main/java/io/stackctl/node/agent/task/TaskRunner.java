@@ -240,23 +240,20 @@ public final class TaskRunner implements Runnable {
             case Preparation.Progress.Waiting(String message) -> waitWithMessage(message);
             case Preparation.Progress.Done(Created created) -> {
                 scope.run();
-                reportPrepared(created);
+                reportPrepared(created, taskContainer.requireUsable(task, created.container()));
                 yield NextStep.NOW;
             }
         };
     }
 
-    private void reportPrepared(Created created) throws RuntimeFailure {
-        Optional<ContainerState> container = context.runtime().inspect(created.container());
+    private void reportPrepared(Created created, ContainerState container) {
         Status status = tracker.status();
         // The engine returns warnings only on creation, so an existing container keeps its earlier warnings.
         if (!created.warnings().isEmpty()) {
             status = status.withTypedWarnings(
                     created.warnings().stream().map(TaskWarning::other).toList());
         }
-        if (container.isPresent()) {
-            status = Statuses.withContainer(status, container.get());
-        }
+        status = Statuses.withContainer(status, container);
         Phase phase = status.phase() == Phase.STARTING ? Phase.STARTING : Phase.READY;
         tracker.setStatus(status.withPhase(phase, now(), TaskActivity.routine("prepared")));
     }

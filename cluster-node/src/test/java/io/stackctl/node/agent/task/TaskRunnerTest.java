@@ -482,4 +482,18 @@ class TaskRunnerTest {
         assertThat(ProjectVolumes.withSubpaths(bench.context(), container).mounts())
                 .containsExactly(mount);
     }
+
+    @Test
+    void aTaskWhoseContainersAreAllUnusableIsRejectedAndLeavesNone() {
+        bench.engine.damageNewContainers(true);
+        bench.follow(nodeState(1).with(task("t1")));
+
+        assertThat(bench.await("t1", Phase.REJECTED).error().orElseThrow())
+                .contains("may be damaged", "docker image rm");
+        assertThat(bench.engine.of("t1")).isEmpty();
+
+        bench.engine.damageNewContainers(false);
+        bench.follow(nodeState(2).with(task("t2")));
+        bench.await("t2", Phase.RUNNING);
+    }
 }
