@@ -36,6 +36,9 @@ public final class UnsyncedImages {
 
     private final Set<Path> interrupted = ConcurrentHashMap.newKeySet();
 
+    /** Markers of images that could not be synced or replaced. They stay unchanged, so that the next daemon tries again. */
+    private final Set<Path> retained = ConcurrentHashMap.newKeySet();
+
     /** Syncs the file system that contains a path. */
     public interface DiskSync {
         void sync(Path path) throws IOException;
@@ -70,7 +73,7 @@ public final class UnsyncedImages {
     void fetch(String reference, Transfer transfer) throws RuntimeFailure, InterruptedException {
         Path marker = marker(reference);
         if (interrupted.contains(marker) && !removeDamaged(reference, transfer)) {
-            // The marker stays, so that the next daemon tries again.
+            retained.add(marker);
             interrupted.remove(marker);
             previousIds.remove(marker);
             return;
@@ -80,9 +83,7 @@ public final class UnsyncedImages {
         mark(marker, previous);
         try {
             transfer.run();
-            if (!previous.equals(id(reference))) {
-                syncEngine();
-            }
+            syncOrRetain(reference, previous);
         } finally {
             previousIds.remove(marker);
             unmark(marker);
@@ -112,22 +113,36 @@ public final class UnsyncedImages {
         }
     }
 
-    private void syncEngine() throws RuntimeFailure {
+    private void syncOrRetain(String reference, String previous) throws RuntimeFailure {
+        try {
+            // An engine whose disk has failed may no longer find the image that it has just unpacked.
+            if (previous.equals(NO_IMAGE) || !previous.equals(id(reference))) {
+                syncEngine();
+            }
+        } catch (IOException failure) {
+            retained.add(marker(reference));
+            LOG.warn("cannot sync the engine's images: {}", failure.toString());
+        } catch (RuntimeFailure failure) {
+            retained.add(marker(reference));
+            throw failure;
+        }
+    }
+
+    private void syncEngine() throws RuntimeFailure, IOException {
         EngineDescription engine = runtime.describe();
         // A daemon in a container may not see the directory.
         Optional<Path> images =
                 engine.imageDirectory().or(engine::rootDirectory).filter(Files::isDirectory);
-        try {
-            if (images.isPresent()) {
-                disk.sync(images.get());
-            }
-        } catch (IOException failure) {
-            LOG.warn("cannot sync the engine's images: {}", failure.toString());
+        if (images.isPresent()) {
+            disk.sync(images.get());
         }
     }
 
     private void mark(Path marker, String previous) {
         previousIds.put(marker, previous);
+        if (retained.contains(marker)) {
+            return;
+        }
         try {
             DurableFiles.createPrivateDirectory(directory);
             DurableFiles.replace(marker, previous.getBytes(StandardCharsets.UTF_8));
@@ -138,7 +153,7 @@ public final class UnsyncedImages {
 
     private void unmark(Path marker) {
         try {
-            if (Files.deleteIfExists(marker)) {
+            if (!retained.contains(marker) && Files.deleteIfExists(marker)) {
                 DurableFiles.syncDirectory(directory);
             }
         } catch (IOException failure) {
