@@ -117,7 +117,7 @@ public final class LocalDaemon implements AutoCloseable {
         return directory.resolve("data");
     }
 
-    private Path socket() {
+    Path socket() {
         return directory.resolve("run").resolve("stackctl.sock");
     }
 

@@ -8,16 +8,19 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.standby.StandbyText;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.MoveVolumeRequest;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Finds out what is left to do of a move that lost its leader. */
 record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress client, MoveVolumeRequest request) {
     private static final Duration TIMEOUT = Limits.VOLUME_TRANSFER_LEASE.multipliedBy(2);
+    private static final Duration RECENT_FAILOVER = TIMEOUT.multipliedBy(2);
 
     /** Returns false if the volume must still be copied. */
     boolean finish() throws StatusException, InterruptedException {
@@ -29,7 +32,7 @@ record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress cl
                             + " is still busy, or a node of the move is not ready; run the command again");
         }
         VolumeLookup lookup = lookup();
-        warnOfFailover(lookup.state());
+        requireNoLostWrites(lookup.state());
         NodeId target = newLocation(lookup).orElse(null);
         if (target == null) {
             return false;
@@ -44,17 +47,21 @@ record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress cl
         return true;
     }
 
-    /** If the lost leader had the volume, its standby may have taken over instead of the move. */
-    private void warnOfFailover(ClusterState state) throws StatusException, InterruptedException {
-        Optional<StandbyState.Failover> recent = state.volumes()
+    /** The standby may have taken over instead of the move. A script must not go on to remove the old copy then. */
+    private void requireNoLostWrites(ClusterState state) throws StatusException {
+        StandbyState.Failover failover = state.volumes()
                 .get(request.getName())
                 .flatMap(LocalVolume::standby)
                 .flatMap(StandbyState::lastFailover)
-                .filter(failover -> failover.at().isAfter(state.at().minus(TIMEOUT.multipliedBy(2))));
-        if (recent.isPresent()) {
-            client.warn("volume " + request.getName() + " has just failed over to its data of "
-                    + recent.get().dataAt() + "; any later writes are only in its old copy");
+                .filter(last -> !last.lossless() && last.at().isAfter(state.at().minus(RECENT_FAILOVER)))
+                .orElse(null);
+        if (failover == null) {
+            return;
         }
+        List<String> volumes = LiveMove.group(state, request.getName(), new NodeId(failover.to()));
+        throw Refusals.refused(
+                "the move was interrupted, and " + StandbyText.failover(state, request.getName(), failover) + "; "
+                        + StandbyText.readOldCopy(state, volumes, new NodeId(failover.from())));
     }
 
     private VolumeLookup lookup() {
