@@ -20,6 +20,9 @@ public final class LeaderJobs implements AutoCloseable {
     /** In a large cluster, the pause between polls grows to this multiple of the time taken to find the work. */
     private static final int POLL_INTERVAL_FACTOR = 50;
 
+    /** Lets an interrupted job stop its programs. Restic would leave its lock if the daemon's exit killed it. */
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(2);
+
     private final ControlLoop loop;
     private final String purpose;
     private final ExecutorService polls;
@@ -107,6 +110,12 @@ public final class LeaderJobs implements AutoCloseable {
     public void closeWithin(Duration timeout) {
         polls.shutdownNow();
         jobs.shutdown();
+        awaitTermination(timeout);
+        jobs.shutdownNow();
+        awaitTermination(CLEANUP_TIMEOUT);
+    }
+
+    private void awaitTermination(Duration timeout) {
         Deadline deadline = Deadline.after(timeout);
         try {
             var _ = polls.awaitTermination(deadline.remainingNanos(), TimeUnit.NANOSECONDS)
@@ -114,7 +123,6 @@ public final class LeaderJobs implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        jobs.shutdownNow();
     }
 
     @Override

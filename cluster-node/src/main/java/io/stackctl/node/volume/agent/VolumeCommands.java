@@ -4,6 +4,7 @@ import io.stackctl.node.agent.AgentFeatures;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.task.ImagePrefetch;
+import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,16 +95,10 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
     /** If the daemon exits before the mirrors are deleted, its next start deletes the rest. */
     @Override
     public void close() {
-        running.values().forEach(Thread::interrupt);
-        try {
-            var _ = Thread.ofPlatform()
-                    .daemon()
-                    .name("backup-cleanup")
-                    .start(backups::close)
-                    .join(CLOSE_TIMEOUT);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        var threads = new ArrayList<>(running.values());
+        threads.forEach(Thread::interrupt);
+        threads.add(Thread.ofPlatform().daemon().name("backup-cleanup").start(backups::close));
+        Threads.await(threads, CLOSE_TIMEOUT);
     }
 
     private void run(ExecRequest request) {

@@ -148,4 +148,26 @@ class LeaderJobsTest {
         assertThat(LeaderJobs.extraPause(second, 10, Duration.ofMillis(100))).hasSeconds(4);
         assertThat(LeaderJobs.extraPause(second, 10, second)).hasSeconds(9);
     }
+
+    @Test
+    void closingWaitsUntilAnInterruptedJobHasCleanedUp() throws Exception {
+        try (var manager = new Manager(Optional.empty())) {
+            var started = new CountDownLatch(1);
+            var cleanedUp = new CountDownLatch(1);
+            Thread closer = Thread.currentThread();
+            manager.jobs.start(() -> {
+                try {
+                    blockUntilInterrupted(started, new CountDownLatch(1));
+                } finally {
+                    Await.until("close waits", LIMIT, () -> closer.getState() == Thread.State.TIMED_WAITING);
+                    cleanedUp.countDown();
+                }
+            });
+            started.await();
+
+            manager.jobs.close();
+
+            assertThat(cleanedUp.getCount()).isZero();
+        }
+    }
 }
