@@ -167,7 +167,7 @@ class TaskSocketTest {
                     rm %1$s/secrets
                     mkdir %1$s/secrets
                     mount --bind %1$s-private/secrets %1$s/secrets
-                    umount %1$s-private/secrets
+                    umount --recursive %1$s-private/secrets
                     rm -r %1$s-private
                     %2$s -H %3$s run -d --name reader -v %1$s:/run/stackctl:ro %4$s
                     %2$s -H %3$s run -d --name owner --mount type=bind,src=$(grep -rl made-up %1$s/secrets),dst=/key %4$s
