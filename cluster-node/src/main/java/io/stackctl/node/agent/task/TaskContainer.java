@@ -139,9 +139,7 @@ public final class TaskContainer {
                 RuntimeFailure.Kind.BROKEN,
                 "the engine cannot use the new container, so its image may be damaged;"
                         + " if it can be pulled again, run on the node: docker image rm "
-                        + StoredReference.parse(image)
-                                .map(StoredReference::engineName)
-                                .orElse(image));
+                        + StoredReference.inEngine(image));
     }
 
     /** Renames the container back, because logs, exec and DNS identify a container by its name. */

@@ -98,10 +98,7 @@ public final class UnsyncedImages {
             Optional<EngineImages> engine = runtime.images();
             if (engine.isPresent() && contains(reference)) {
                 LOG.warn("replacing image {}, because the node stopped before it was on the disk", reference);
-                engine.get()
-                        .remove(StoredReference.parse(reference)
-                                .map(StoredReference::engineName)
-                                .orElse(reference));
+                engine.get().remove(StoredReference.inEngine(reference));
             }
             return true;
         } catch (RuntimeFailure failure) {
