@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The request that the CLI sends after a move from {@code b} to {@code a} has lost its leader. */
 @Tag("slow")
 class ResumedMoveTest {
+    private final List<String> results = new ArrayList<>();
     private RemedyHost a;
     private RemedyHost b;
 
@@ -68,6 +69,7 @@ class ResumedMoveTest {
 
         assertThatThrownBy(this::resume)
                 .hasMessageContainingAll("FAILED_PRECONDITION", "only in the old copy on b", "volume export --node b");
+        assertThat(results).containsExactly("The standby of volume s_data has taken over");
 
         assertThat(b.volumes.read("s_data")).isEqualTo("written later");
         assertThat(a.good("volume move s_data a")).contains("already on node a");
@@ -89,6 +91,9 @@ class ResumedMoveTest {
                 for (var progress = call.read(); progress != null; progress = call.read()) {
                     if (progress.hasStep()) {
                         steps.add(progress.getStep());
+                    }
+                    if (progress.hasCommitted()) {
+                        results.add(progress.getCommitted());
                     }
                 }
                 return steps;

@@ -254,6 +254,7 @@ public final class VolumeClient {
                 .setUseExisting(useExisting)
                 .setReplace(options.replace())
                 .setDetach(options.detach());
+        long started = System.nanoTime();
         for (int attempt = 1; ; attempt++) {
             try {
                 streamProgress(VolumesGrpc.newBlockingV2Stub(channel).moveVolume(request.build()), progress);
@@ -268,6 +269,8 @@ public final class VolumeClient {
                 request.setResumed(true);
             }
             Thread.sleep(MOVE_RETRY_DELAY);
+            request.setElapsedMillis(
+                    Duration.ofNanos(System.nanoTime() - started).toMillis());
         }
     }
 

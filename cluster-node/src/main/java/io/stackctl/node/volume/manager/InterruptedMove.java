@@ -13,6 +13,7 @@ import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.MoveVolumeRequest;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +21,9 @@ import java.util.Set;
 /** Finds out what is left to do of a move that lost its leader. */
 record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress client, MoveVolumeRequest request) {
     private static final Duration TIMEOUT = Limits.VOLUME_TRANSFER_LEASE.multipliedBy(2);
-    private static final Duration RECENT_FAILOVER = TIMEOUT.multipliedBy(2);
+
+    /** Allows for the time that the request has waited in the cluster, and for the clock of another leader. */
+    private static final Duration START_MARGIN = TIMEOUT.multipliedBy(2);
 
     /** Returns false if the volume must still be copied. */
     boolean finish() throws StatusException, InterruptedException {
@@ -48,20 +51,26 @@ record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress cl
     }
 
     /** The standby may have taken over instead of the move. A script must not go on to remove the old copy then. */
-    private void requireNoLostWrites(ClusterState state) throws StatusException {
+    private void requireNoLostWrites(ClusterState state) throws StatusException, InterruptedException {
         StandbyState.Failover failover = state.volumes()
                 .get(request.getName())
                 .flatMap(LocalVolume::standby)
                 .flatMap(StandbyState::lastFailover)
-                .filter(last -> !last.lossless() && last.at().isAfter(state.at().minus(RECENT_FAILOVER)))
+                .filter(last -> !last.lossless() && last.at().isAfter(earliestStart(request, state.at())))
                 .orElse(null);
         if (failover == null) {
             return;
         }
+        // Otherwise the client adds that the services restart with a complete copy.
+        client.reportCommitted("The standby of volume " + request.getName() + " has taken over");
         List<String> volumes = LiveMove.group(state, request.getName(), new NodeId(failover.to()));
         throw Refusals.refused(
                 "the move was interrupted, and " + StandbyText.failover(state, request.getName(), failover) + "; "
                         + StandbyText.readOldCopy(state, volumes, new NodeId(failover.from())));
+    }
+
+    static Instant earliestStart(MoveVolumeRequest request, Instant now) {
+        return now.minusMillis(request.getElapsedMillis()).minus(START_MARGIN);
     }
 
     private VolumeLookup lookup() {

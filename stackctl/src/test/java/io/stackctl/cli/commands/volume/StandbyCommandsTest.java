@@ -31,6 +31,7 @@ final class StandbyCommandsTest {
 
     private final List<ListedVolume.Builder> volumes = new CopyOnWriteArrayList<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final List<MoveVolumeRequest> resumedMoves = new CopyOnWriteArrayList<>();
     private final FakeCluster cluster = new FakeCluster(new Leader());
 
     @AfterEach
@@ -185,6 +186,16 @@ final class StandbyCommandsTest {
         assertThat(requests).isEmpty();
     }
 
+    @Test
+    void aResumedMoveTellsTheLeaderWhenItBegan() {
+        volume("interrupted", "web");
+
+        assertThat(run("volume move interrupted node-a").err()).contains("resuming the move");
+
+        assertThat(resumedMoves).hasSize(1);
+        assertThat(resumedMoves.getFirst().getElapsedMillis()).isPositive();
+    }
+
     private ListedVolume.Builder volume(String name, String service) {
         var volume = ListedVolume.newBuilder().setName(name).addServices(service);
         volume.addCopiesBuilder().setNodeId("id-node-a").setHostname("node-a").setStatus("current");
@@ -234,6 +245,12 @@ final class StandbyCommandsTest {
 
         @Override
         public void moveVolume(MoveVolumeRequest request, StreamObserver<VolumeProgress> client) {
+            if (request.getResumed()) {
+                resumedMoves.add(request);
+            } else if (request.getName().equals("interrupted")) {
+                client.onError(Status.UNAVAILABLE.asException());
+                return;
+            }
             if (request.getName().equals("broken")) {
                 client.onError(Status.FAILED_PRECONDITION
                         .withDescription("no eligible node")
