@@ -47,6 +47,7 @@ import io.stackctl.wire.proto.RollbackServiceRequest;
 import io.stackctl.wire.proto.RollbackStackRequest;
 import io.stackctl.wire.proto.WatchStackRequest;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -436,7 +437,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Returns the client for volumes, on the same connection. */
     public VolumeClient volumes() {
-        return new VolumeClient(channel);
+        return new VolumeClient(channel, InstantSource.system());
     }
 
     public DaemonStatus status() throws ClusterException {

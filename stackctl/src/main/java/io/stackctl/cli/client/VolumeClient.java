@@ -31,6 +31,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -50,6 +51,7 @@ public final class VolumeClient {
     private static final Duration MOVE_RETRY_DELAY = Duration.ofSeconds(2);
 
     private final Channel channel;
+    private final InstantSource clock;
 
     /** {@code warnings} has one entry for each node that did not report its volumes. */
     public record Listing(List<VolumeState> volumes, List<String> warnings) {}
@@ -70,8 +72,9 @@ public final class VolumeClient {
     /** Options that an import and a move share. */
     public record WriteOptions(boolean replace, boolean detach) {}
 
-    VolumeClient(Channel channel) {
+    VolumeClient(Channel channel, InstantSource clock) {
         this.channel = channel;
+        this.clock = clock;
     }
 
     private VolumesGrpc.VolumesBlockingStub stub(Duration timeout) {
@@ -254,7 +257,8 @@ public final class VolumeClient {
                 .setUseExisting(useExisting)
                 .setReplace(options.replace())
                 .setDetach(options.detach());
-        long started = System.nanoTime();
+        Instant started = clock.instant();
+        long startedNanos = System.nanoTime();
         for (int attempt = 1; ; attempt++) {
             try {
                 streamProgress(VolumesGrpc.newBlockingV2Stub(channel).moveVolume(request.build()), progress);
@@ -269,9 +273,15 @@ public final class VolumeClient {
                 request.setResumed(true);
             }
             Thread.sleep(MOVE_RETRY_DELAY);
-            request.setElapsedMillis(
-                    Duration.ofNanos(System.nanoTime() - started).toMillis());
+            request.setElapsedMillis(millisSince(started, startedNanos));
         }
+    }
+
+    /** The monotonic clock stops while a laptop is suspended, and the wall clock can be set back. */
+    private long millisSince(Instant started, long startedNanos) {
+        return Math.max(
+                Duration.between(started, clock.instant()).toMillis(),
+                Duration.ofNanos(System.nanoTime() - startedNanos).toMillis());
     }
 
     /** Replaces the volume and the others of its group with their standby copy. */

@@ -196,6 +196,15 @@ final class StandbyCommandsTest {
         assertThat(resumedMoves.getFirst().getElapsedMillis()).isPositive();
     }
 
+    @Test
+    void aMoveThatEndsInAFailoverPromisesNoCompleteCopy() {
+        volume("failed-over", "web");
+
+        assertThat(run("volume move failed-over node-a").err())
+                .contains("writes were lost")
+                .doesNotContain("complete copy");
+    }
+
     private ListedVolume.Builder volume(String name, String service) {
         var volume = ListedVolume.newBuilder().setName(name).addServices(service);
         volume.addCopiesBuilder().setNodeId("id-node-a").setHostname("node-a").setStatus("current");
@@ -249,6 +258,16 @@ final class StandbyCommandsTest {
                 resumedMoves.add(request);
             } else if (request.getName().equals("interrupted")) {
                 client.onError(Status.UNAVAILABLE.asException());
+                return;
+            }
+            if (request.getName().equals("failed-over")) {
+                client.onNext(VolumeProgress.newBuilder().setStep("Copying").build());
+                client.onNext(VolumeProgress.newBuilder()
+                        .setCommitted("The standby has taken over")
+                        .build());
+                client.onError(Status.FAILED_PRECONDITION
+                        .withDescription("writes were lost")
+                        .asException());
                 return;
             }
             if (request.getName().equals("broken")) {
