@@ -97,8 +97,10 @@ class WorkTreeTest {
 
     @Test
     void aSubmoduleHasItsOwnIndexAndIgnoreRules() throws Exception {
-        new TestProject(directory).run("sh", "-ec", """
-        git init -q; echo dist/ >.gitignore; git init -q theme; cd theme
+        var project = new TestProject(directory);
+        project.run("git", "init", "-q");
+        project.run("sh", "-ec", """
+        echo dist/ >.gitignore; git init -q theme; cd theme
         mkdir dist; touch dist/app.css dist/app.map; echo '*.map' >.gitignore
         git add .; git -c user.name=test -c user.email=test@example.com commit -qm theme
         cd ..; git add . 2>/dev/null
@@ -113,7 +115,9 @@ class WorkTreeTest {
     @ParameterizedTest
     @CsvSource({"git@example.com:team/shop.git", "https://user:password@example.com/team/shop"})
     void everyCloneHasTheSameOrigin(String url) throws Exception {
-        new TestProject(directory).run("sh", "-ec", "git init -q; git remote add origin " + url);
+        var project = new TestProject(directory);
+        project.run("git", "init", "-q");
+        project.run("git", "remote", "add", "origin", url);
 
         assertThat(WorkTree.origin(directory.resolve("docker"))).isEqualTo("shop/docker");
     }
