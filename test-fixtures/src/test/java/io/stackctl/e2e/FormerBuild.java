@@ -17,8 +17,11 @@ final class FormerBuild {
     /** Version 1.1.0, which does not verify the bytes of a copy. */
     static final String FORMAT_9 = "34f3b21";
 
-    /** The latest release, 1.2.0, which writes log format 10. */
-    static final String PREVIOUS = "15e10af";
+    /** Version 1.2.0, which does not announce the shutdown of its host. */
+    static final String FORMAT_10 = "15e10af";
+
+    /** The latest release, 1.3.0, which writes log format 11. */
+    static final String PREVIOUS = "636efe1";
 
     private FormerBuild() {}
 

@@ -25,7 +25,14 @@ class PreviousReleaseTest {
     private Path root;
 
     @ParameterizedTest
-    @ValueSource(strings = {FormerBuild.FORMAT_7, FormerBuild.FORMAT_8, FormerBuild.FORMAT_9, FormerBuild.PREVIOUS})
+    @ValueSource(
+            strings = {
+                FormerBuild.FORMAT_7,
+                FormerBuild.FORMAT_8,
+                FormerBuild.FORMAT_9,
+                FormerBuild.FORMAT_10,
+                FormerBuild.PREVIOUS
+            })
     void bothVersionsWorkTogetherAndNewConditionsWaitForTheLastManager(String commit) throws Exception {
         var previous = FormerBuild.of(commit);
         boolean isFormat7 = commit.equals(FormerBuild.FORMAT_7);

@@ -50,12 +50,14 @@ class ProjectUpgradeTest {
                     "the node has reconnected",
                     LIMIT,
                     () -> node.query("exec", "demo_crashing", "hostname").code() == 0);
-            var crashed = exec(node, "crashing", "hostname");
-            good(node.shell(docker + " kill " + crashed));
-            Await.until("the task is replaced", LIMIT, () -> {
-                var ended = node.query("exec", "demo_crashing", "hostname");
-                return ended.code() == 0 && !ended.output().strip().equals(crashed);
-            });
+            exec(node, "crashing", "touch /crashed");
+            good(node.shell("%1$s kill $(%1$s ps -q --filter name=demo_crashing)".formatted(docker)));
+            Await.until(
+                    "the task is replaced",
+                    LIMIT,
+                    () -> node.query("exec", "demo_crashing", "--", "test", "!", "-e", "/crashed")
+                                    .code()
+                            == 0);
             assertThat(exec(node, "crashing", ROWS)).isEqualTo("a b");
 
             for (int release = 2; release <= 3; release++) {

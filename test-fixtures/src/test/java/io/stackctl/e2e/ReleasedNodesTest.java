@@ -49,7 +49,8 @@ class ReleasedNodesTest {
         "36f2c95, shop_db, true",
         "32895a6, shop_db, true",
         "34f3b21, shop_db, true",
-        "15e10af, shop_db, true"
+        "15e10af, shop_db, true",
+        "636efe1, shop_db, true"
     })
     void theStacksAreUnchangedAndTheirServicesFindTheirVolumes(String commit, String service, boolean hasProject)
             throws IOException {
@@ -88,7 +89,7 @@ class ReleasedNodesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"32895a6", "34f3b21", "15e10af"})
+    @ValueSource(strings = {"32895a6", "34f3b21", "15e10af", "636efe1"})
     void aBackupFileAndARepositoryBringBackTheData(String commit, @TempDir Path repository) throws IOException {
         var release = RELEASED.resolve(commit);
         Commands.require(

@@ -23,7 +23,15 @@ class ReleasedDataTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"57e800e, 1, 7", "b0a0f09, 5, 5", "36f2c95, 7, 5", "32895a6, 8, 5", "34f3b21, 9, 5", "15e10af, 10, 5"})
+    @CsvSource({
+        "57e800e, 1, 7",
+        "b0a0f09, 5, 5",
+        "36f2c95, 7, 5",
+        "32895a6, 8, 5",
+        "34f3b21, 9, 5",
+        "15e10af, 10, 5",
+        "636efe1, 11, 5"
+    })
     void theLogAndTheBackupHoldTheCluster(String release, int format, int services) throws Exception {
         var files = RELEASED.resolve(release);
         ClusterState backup = BackupFile.read(files.resolve("cluster.backup"), new Passphrase("test-passphrase"))
