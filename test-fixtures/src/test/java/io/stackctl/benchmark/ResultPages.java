@@ -19,7 +19,7 @@ final class ResultPages {
     static final List<Path> PAGES = List.of(HOME.resolve("docs/benchmarks.md"), HOME.resolve("README.md"));
 
     private static final Pattern TABLE =
-            Pattern.compile("(<!-- (results|rows) of ([a-z ]+) -->\n)(.*?)(?=<!-- end -->)", Pattern.DOTALL);
+            Pattern.compile("(<!-- (results|rows) of ([a-z -]+) -->\n)(.*?)(?=<!-- end -->)", Pattern.DOTALL);
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (?!Measurement|---)(.+?) \\|");
 
     private ResultPages() {}

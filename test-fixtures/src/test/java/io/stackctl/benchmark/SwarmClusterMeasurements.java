@@ -45,6 +45,10 @@ final class SwarmClusterMeasurements implements AutoCloseable {
         }
     }
 
+    Lab lab() {
+        return lab;
+    }
+
     private Host host(int number) {
         return lab.hosts().get(number - 1);
     }
