@@ -25,7 +25,7 @@
       <resource><directory>src/main/resources</directory></resource>
       <resource><directory>../schemas/compose</directory><targetPath>io/stackctl/schemas/compose</targetPath></resource>
       <resource>
-        <directory>../docs</directory><targetPath>io/stackctl/docs</targetPath>
+        <directory>../docs/reference</directory><targetPath>io/stackctl/docs</targetPath>
         <includes><include>diagnostics.md</include></includes>
       </resource>
     </resources>

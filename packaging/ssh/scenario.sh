@@ -35,14 +35,14 @@ eventually() {
   done
 }
 
-# guide HEADING: runs the sh blocks of that section of docs/production.md, and confirms every prompt. The directory and the exported
+# guide HEADING: runs the sh blocks of that section of docs/guides/production.md, and confirms every prompt. The directory and the exported
 # variables carry over to the next section.
 guide() {
   awk -v heading="$1" '
     /^```/ { running = $0 == "```sh" && selected; next }
     running { print; found = 1; next }
     /^## / { sub(/^## ([0-9]+\. )?/, ""); selected = $0 == heading }
-    END { exit !found }' "$home/docs/production.md" > "$work/section" || { echo "FAILED: the guide has no section $1"; exit 1; }
+    END { exit !found }' "$home/docs/guides/production.md" > "$work/section" || { echo "FAILED: the guide has no section $1"; exit 1; }
   rm -f "$work/passed"
   # shellcheck disable=SC2016 # Expanded by the inner shell.
   { yes | as_user sh -ec '. ~/shell-state; cd "$PWD"; set -x; . "$0"; set +x; export -p > ~/shell-state' "$work/section" && touch "$work/passed"; } 2>&1 |

@@ -1,4 +1,4 @@
-# Hourly backups of a database and of uploaded files, and a nightly dump. See docs/backups.md.
+# Hourly backups of a database and of uploaded files, and a nightly dump. See docs/reference/backups.md.
 #
 #   stackctl secret create db_password db-password.txt
 #   stackctl deploy -c samples/backup/docker-compose.yml shop

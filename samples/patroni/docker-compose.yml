@@ -1,5 +1,5 @@
 # PostgreSQL on three nodes. A commit returns once two nodes have it, and Patroni replaces a lost primary.
-# docs/availability.md explains when to use it.
+# docs/guides/availability.md explains when to use it.
 #
 #   docker build -t patroni:15 samples/patroni
 #   stackctl image push patroni:15

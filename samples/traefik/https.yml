@@ -1,4 +1,4 @@
-# Traefik with certificates from Let's Encrypt. docs/https.md explains each step.
+# Traefik with certificates from Let's Encrypt. docs/guides/https.md explains each step.
 #
 #   stackctl network create --driver overlay traefik-public
 #   DOMAIN=whoami.example.com EMAIL=you@example.com stackctl deploy -c samples/traefik/https.yml traefik

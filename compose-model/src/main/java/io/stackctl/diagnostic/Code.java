@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * The stable name of a kind of diagnostic. Codes are never renamed or reused: scripts and searches rely on them. Each has
- * an entry in {@code docs/diagnostics.md}.
+ * an entry in {@code docs/reference/diagnostics.md}.
  */
 public enum Code {
     NO_COMPOSE_FILE(Severity.ERROR),

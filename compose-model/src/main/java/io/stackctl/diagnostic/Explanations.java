@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Reads the entries of {@code docs/diagnostics.md}, which is bundled so that the page and the CLI share one text. */
+/** Reads the entries of {@code docs/reference/diagnostics.md}, which is bundled so that the page and the CLI share one text. */
 public final class Explanations {
     private static final String RESOURCE = "/io/stackctl/docs/diagnostics.md";
     private static final String HEADING = "## ";
@@ -20,7 +20,7 @@ public final class Explanations {
         String text = text();
         int start = text.indexOf("\n" + HEADING + code.slug() + "\n");
         if (start < 0) {
-            throw new IllegalStateException("docs/diagnostics.md has no entry for " + code);
+            throw new IllegalStateException("docs/reference/diagnostics.md has no entry for " + code);
         }
         int end = text.indexOf("\n" + HEADING, start + 1);
         return text.substring(start + 1, end < 0 ? text.length() : end).strip() + "\n";

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks {@code docs/extensions.md} against the {@code x-} keys in the source code and the schema. */
+/** Checks {@code docs/reference/extensions.md} against the {@code x-} keys in the source code and the schema. */
 class ExtensionsDocumentTest {
-    private static final Path DOCUMENT = Path.of("..", "docs", "extensions.md");
+    private static final Path DOCUMENT = Path.of("..", "docs", "reference", "extensions.md");
     private static final Path SOURCES = Path.of("src", "main", "java");
     private static final Path SCHEMA = Path.of("..", "schemas", "compose", "compose-v3.json");
     private static final Pattern KEY_LITERAL = Pattern.compile("\"(x-[a-z0-9_-]+)\"");

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class SupportDocumentTest {
-    private static final Path DOCUMENT = Path.of("..", "docs", "compose-support.md");
+    private static final Path DOCUMENT = Path.of("..", "docs", "reference", "compose-support.md");
     private static final Pattern ROW =
             Pattern.compile("^\\| `([a-z]+\\.[a-z0-9_-]+)` \\| (supported|ignored|rejected) \\|", Pattern.MULTILINE);
     private static final Set<String> SECTIONS = Set.of(

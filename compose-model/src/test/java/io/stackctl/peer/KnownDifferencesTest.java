@@ -42,9 +42,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each line of "Reading compose files" in {@code docs/differences.md}, by an example that is read both ways. */
+/** Each line of "Reading compose files" in {@code docs/reference/differences.md}, by an example that is read both ways. */
 class KnownDifferencesTest {
-    private static final Path DOCUMENT = Path.of("..", "docs", "differences.md");
+    private static final Path DOCUMENT = Path.of("..", "docs", "reference", "differences.md");
     private static final String NEXT_FILE = "\n%%\n";
 
     /**

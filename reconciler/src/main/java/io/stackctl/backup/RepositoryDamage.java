@@ -36,7 +36,7 @@ public final class RepositoryDamage {
     }
 
     public static String message(String repository) {
-        return "repository " + repository + " is damaged; see the repair in docs/backups.md";
+        return "repository " + repository + " is damaged; see the repair in docs/reference/backups.md";
     }
 
     public static List<Change> record(ClusterState state, String repository, Instant now, String cause) {

@@ -3,7 +3,7 @@ package io.stackctl.problem;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** The kinds of problems. docs/notifications.md has a row for each. */
+/** The kinds of problems. docs/reference/notifications.md has a row for each. */
 public enum ProblemKind {
     NODE_DOWN(Category.NODE, 8),
     NODE_CONDITION(Category.NODE, 8),

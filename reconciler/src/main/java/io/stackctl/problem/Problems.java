@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /**
  * The problems of a cluster, as a pure function of its state. Webhooks, {@code doctor}, the dashboard and metrics all
- * show this list. To add a problem, add a {@link ProblemKind}, a source here, and a row to docs/notifications.md.
+ * show this list. To add a problem, add a {@link ProblemKind}, a source here, and a row to docs/reference/notifications.md.
  *
  * <p>A problem begins and ends at different thresholds, so that it does not flap. Between the two thresholds it is
  * <em>unresolved</em>: it is not listed, but if a webhook was notified of it, it stays open there.

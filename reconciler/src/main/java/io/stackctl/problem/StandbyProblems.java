@@ -98,7 +98,7 @@ final class StandbyProblems {
                     group,
                     Problem.Severity.WARNING,
                     defect.get(),
-                    Remedy.of("correct the cause; see docs/standby.md")));
+                    Remedy.of("correct the cause; see docs/reference/standby.md")));
         } else if (StandbyStatus.stateOf(targets, group, now) != StandbyStatus.State.READY) {
             found.addUnresolved(ProblemKind.STANDBY, group.name());
         }

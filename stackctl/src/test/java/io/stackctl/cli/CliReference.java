@@ -26,7 +26,7 @@ final class CliReference {
     private static final String INTRODUCTION = """
             Global options can appear before or after the command name. Boolean options also accept an explicit value,
             as in `--detach=false`. Run `stackctl COMMAND --help` to read this reference in a terminal.
-            See also [exit codes](../exit-codes.md) and [daemon configuration](../daemon.md).""";
+            See also [exit codes](../reference/exit-codes.md) and [daemon configuration](../reference/daemon.md).""";
 
     /** Maintained here because the picocli model does not describe environment variables. */
     private static final String ENVIRONMENT = """

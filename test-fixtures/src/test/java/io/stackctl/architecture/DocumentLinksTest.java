@@ -38,8 +38,9 @@ class DocumentLinksTest {
     void theIndexListsEveryPageOfTheManual() throws IOException {
         var index = ROOT.resolve("docs/README.md");
         var listed = links(index).stream().map(link -> target(index, link)).toList();
+        var directories = List.of(ROOT.resolve("docs"), ROOT.resolve("docs/guides"), ROOT.resolve("docs/reference"));
         var unlisted = SourceTree.files("md").stream()
-                .filter(page -> ROOT.resolve("docs").equals(page.getParent()))
+                .filter(page -> directories.contains(page.getParent()))
                 .filter(page -> !page.equals(index) && !listed.contains(page));
         assertThat(unlisted).as("pages that docs/README.md does not link to").isEmpty();
     }

@@ -122,7 +122,7 @@ class ClusterMaintenanceTest {
         }
     }
 
-    /** Two nodes then join to replace the lost ones, as described in docs/operations.md. */
+    /** Two nodes then join to replace the lost ones, as described in docs/reference/operations.md. */
     @Test
     void aClusterThatLostTwoOfThreeManagersContinuesWithOneAndIsMadeWholeAgain() {
         var survivor = cluster.member(3);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/backups.md with the sample and PostgreSQL, on three managers and an S3 server, and interrupts each step. */
+/** Follows docs/reference/backups.md with the sample and PostgreSQL, on three managers and an S3 server, and interrupts each step. */
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterRecoveryTest {

@@ -3,7 +3,7 @@ package io.stackctl.e2e;
 import java.util.List;
 
 /**
- * A difference from Compose that {@code docs/project-reference.md} lists under the same topic.
+ * A difference from Compose that {@code docs/reference/project-reference.md} lists under the same topic.
  *
  * @param patterns regular expressions for the lines that {@link ComposeParityTest} would otherwise report
  */
@@ -77,7 +77,7 @@ record DeliberateDifference(String topic, List<String> patterns) {
                     "owner./(run/secrets/token|script): 1000:1000 (600 <> 0:0 444|755 <> 0:0 555)",
                     "owner./private.conf: 1000:1000 600 <> 1000:0 600"));
 
-    /** These are in {@code docs/differences.md}. */
+    /** These are in {@code docs/reference/differences.md}. */
     static final List<DeliberateDifference> OF_STACK_CONTAINERS = List.of(
             new DeliberateDifference("Container labels", "Config.Labels.io.stackctl.*: .none. <> .*"),
             new DeliberateDifference("Container logs", "HostConfig.LogConfig.Config.max-(file|size): .none. <> .*"),

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DeliberateDifferenceTest {
     @Test
     void theManualListsEveryDifferenceThatTheComparisonAccepts() throws IOException {
-        var manual = Files.readString(Path.of("..", "docs", "project-reference.md"));
+        var manual = Files.readString(Path.of("..", "docs", "reference", "project-reference.md"));
 
         assertThat(DeliberateDifference.ALL)
                 .allSatisfy(difference -> assertThat(manual).contains("\n| " + difference.topic() + " |"));
@@ -23,8 +23,8 @@ class DeliberateDifferenceTest {
 
     @Test
     void theManualListsEveryDifferenceOfARunningContainer() throws IOException {
-        String projects = Files.readString(Path.of("..", "docs", "project-reference.md"));
-        String stacks = Files.readString(Path.of("..", "docs", "differences.md"));
+        String projects = Files.readString(Path.of("..", "docs", "reference", "project-reference.md"));
+        String stacks = Files.readString(Path.of("..", "docs", "reference", "differences.md"));
 
         assertThat(DeliberateDifference.OF_PROJECT_CONTAINERS)
                 .allMatch(difference -> projects.contains("\n| " + difference.topic() + " |"));

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the procedures in docs/operations.md and backups.md for losing the quorum or all managers. */
+/** Tests the procedures in docs/reference/operations.md and backups.md for losing the quorum or all managers. */
 @Tag("cluster")
 @Tag("exclusive")
 class DisasterTest {

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands under "A release went wrong" in docs/rollouts.md. */
+/** Runs the commands under "A release went wrong" in docs/reference/rollouts.md. */
 @Tag("e2e")
 class FailedReleaseGuideTest {
     @Test
     void theCommandsExplainAndUndoABadVersionOfASingleReplica(@TempDir Path root) throws IOException {
         Matcher section = Pattern.compile("(?s)## A release went wrong\\s+```sh\n(.*?)```")
-                .matcher(Files.readString(Path.of("..", "docs", "rollouts.md")));
+                .matcher(Files.readString(Path.of("..", "docs", "reference", "rollouts.md")));
         assertThat(section.find()).isTrue();
         String file =
                 "services: {web: {image: '" + TestImages.BOX + "', stop_grace_period: 0s, command: [sh, -c, '%s']}}";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Sends the same requests to a real swarm on one host and to stackctl on another, and reports every difference. */
 @Tag("cluster")
 class SwarmApiComparisonTest {
-    /** Our results in the scenarios that differ from Docker 20.10 on purpose. docs/docker-api.md describes each. */
+    /** Our results in the scenarios that differ from Docker 20.10 on purpose. docs/reference/docker-api.md describes each. */
     private static final Map<String, String> DOCUMENTED = Map.ofEntries(
             Map.entry("name of a job's container", "/job.1.ID"),
             Map.entry("job/logs?stdout=1", "out: open<LF>"),

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Real Traefik on a manager and a worker, deployed from {@code samples/traefik} as {@code docs/https.md} describes.
+ * Real Traefik on a manager and a worker, deployed from {@code samples/traefik} as {@code docs/guides/https.md} describes.
  * Clients and the ACME server connect to the worker, so every request also crosses the routing mesh.
  */
 @Tag("clients")

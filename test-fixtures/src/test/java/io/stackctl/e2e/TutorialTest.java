@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of docs/first-stack.md in a shell and compares their output with what the page shows. Only the ports
+ * Runs the commands of docs/guides/first-stack.md in a shell and compares their output with what the page shows. Only the ports
  * and the address pool differ from the page, so that other tests can run at the same time.
  */
 @Tag("e2e")
 class TutorialTest {
-    private static final Path PAGE = Path.of("..", "docs", "first-stack.md");
+    private static final Path PAGE = Path.of("..", "docs", "guides", "first-stack.md");
     private static final String PUBLISHED_PORT = "8080";
 
     private static final Pattern COMPOSE_FILE = Pattern.compile("(?s)```yaml\n(# (\\S+)\n.*?)```");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ReleaseTableTest {
     @Test
     void theManualHasEveryOperationInEveryState() throws IOException {
-        var lines = Files.readAllLines(Path.of("../docs/releases.md"));
+        var lines = Files.readAllLines(Path.of("../docs/reference/releases.md"));
         var table = lines.stream()
                 .dropWhile(line -> !line.startsWith("| operation |"))
                 .takeWhile(line -> line.startsWith("|"))

@@ -150,7 +150,7 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
                 .filter(volume -> volume.standby().isPresent())
                 .map(
                         volume -> "volume " + volume.name()
-                                + " had a standby, so another node may have newer data, which is kept but not used; see docs/standby.md#after-a-cluster-restore")
+                                + " had a standby, so another node may have newer data, which is kept but not used; see docs/reference/standby.md#after-a-cluster-restore")
                 .toList();
     }
 

@@ -71,7 +71,7 @@ public final class CreateClusterCommand implements Callable<Integer> {
         context.printNotice("The cluster and the context " + name + " are set up. Running stackctl doctor.");
         int code = new DoctorCommand(context.inContext(name)).call();
         context.printNotice(
-                "Next, run `stackctl deploy --project` in a Compose project, and set up backups with `stackctl backup repository add`. The guide is docs/production.md.");
+                "Next, run `stackctl deploy --project` in a Compose project, and set up backups with `stackctl backup repository add`. The guide is docs/guides/production.md.");
         return code;
     }
 }
