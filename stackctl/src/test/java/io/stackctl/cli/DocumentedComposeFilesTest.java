@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs {@code stackctl validate --strict} on the samples and on the YAML blocks of the manual. */
 class DocumentedComposeFilesTest {
     /** DiagnosticsDocumentTest and ExtensionsDocumentTest load these examples, and expect specific diagnostics. */
-    private static final List<String> TESTED_ELSEWHERE = List.of("docs/reference/diagnostics.md", "docs/reference/extensions.md");
+    private static final List<String> TESTED_ELSEWHERE =
+            List.of("docs/reference/diagnostics.md", "docs/reference/extensions.md");
 
     private static final Pattern PROJECT_PATH = Pattern.compile("docs/(guides|reference)/project|samples/project/");
     private static final Pattern SERVICES = Pattern.compile("(?m)^services:");
