@@ -58,7 +58,8 @@ final class DeployExport {
     }
 
     private void rollout(String key, Rollout rollout) {
-        if (rollout.equals(Defaults.ROLLOUT)) {
+        // An omitted rollback order would be read as the update order.
+        if (rollout.equals(Defaults.ROLLOUT) && rollout.order() == spec.update().order()) {
             return;
         }
         var section = body.putObject(key);

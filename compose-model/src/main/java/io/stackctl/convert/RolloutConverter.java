@@ -1,6 +1,7 @@
 package io.stackctl.convert;
 
 import io.stackctl.compose.LegacyRestart;
+import io.stackctl.compose.Reading;
 import io.stackctl.compose.RestartConditions;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.compose.model.Located;
@@ -10,18 +11,37 @@ import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** Converts update, rollback and restart policies. */
 final class RolloutConverter {
     private RolloutConverter() {}
 
-    static Rollout rollout(Optional<Deploy.Rollout> declared) {
-        return declared.map(RolloutConverter::rollout).orElse(Defaults.ROLLOUT);
+    static Rollout update(Deploy deploy) {
+        return deploy.update()
+                .map(declared -> rollout(declared, Defaults.ROLLOUT))
+                .orElse(Defaults.ROLLOUT);
     }
 
-    private static Rollout rollout(Deploy.Rollout declared) {
+    /** Unlike in Docker, the order defaults to that of updates, so that a rollback is as available as an update. */
+    static Rollout rollback(Deploy deploy, Reading reading) {
+        Rollout defaults = reading == Reading.DOCKER_STACK
+                ? Defaults.ROLLOUT
+                : defaultsWith(update(deploy).order());
+        return deploy.rollback().map(declared -> rollout(declared, defaults)).orElse(defaults);
+    }
+
+    private static Rollout defaultsWith(Rollout.Order order) {
         Rollout defaults = Defaults.ROLLOUT;
+        return new Rollout(
+                defaults.parallelism(),
+                defaults.delay(),
+                defaults.monitor(),
+                defaults.maxFailureRatio(),
+                defaults.onFailure(),
+                order);
+    }
+
+    private static Rollout rollout(Deploy.Rollout declared, Rollout defaults) {
         return new Rollout(
                 declared.parallelism().map(RolloutConverter::toInt).orElse(defaults.parallelism()),
                 declared.delay().map(Located::value).orElse(defaults.delay()),

@@ -12,6 +12,7 @@ import io.stackctl.compose.model.Service;
 import io.stackctl.inspect.DefaultValues;
 import io.stackctl.inspect.KnownObjects;
 import io.stackctl.inspect.SpecDetails;
+import io.stackctl.spec.Defaults;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
@@ -102,6 +103,12 @@ final class ServiceRequest {
         body.remove(List.of("UpdateConfig", "RollbackConfig", "EndpointSpec"));
         deploy.update().ifPresent(update -> body.set("UpdateConfig", rollout(spec.update(), update)));
         deploy.rollback().ifPresent(rollback -> body.set("RollbackConfig", rollout(spec.rollback(), rollback)));
+        if (reading != Reading.DOCKER_STACK && spec.rollback().order() != Defaults.ROLLOUT.order()) {
+            // The Engine API does not derive the rollback order from the update order.
+            body.withObjectProperty("RollbackConfig")
+                    .put("Parallelism", spec.rollback().parallelism())
+                    .put("Order", SpecDetails.word(spec.rollback().order()));
+        }
         body.set("EndpointSpec", endpoint());
     }
 

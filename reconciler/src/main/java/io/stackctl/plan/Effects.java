@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Slot;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -19,7 +20,10 @@ final class Effects {
             boolean back = service.progress() instanceof Progress.Rolling rolling
                     && rolling.direction() == Progress.Direction.BACK;
             Rollout policy = back ? wanted.rollback() : wanted.update();
-            return new Effect.TasksReplaced(replaced, wanted.order(policy), policy.parallelism(), false);
+            Rollout.Order order = SlotUpdates.keepsSingleWriter(service, wanted, running, new Slot.Replica(1))
+                    ? Rollout.Order.STOP_FIRST
+                    : wanted.order(policy);
+            return new Effect.TasksReplaced(replaced, order, policy.parallelism(), false);
         }
         int before = TaskCounts.wanted(state, service, running);
         int after = TaskCounts.wanted(state, service, wanted);

@@ -10,6 +10,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
@@ -63,6 +64,7 @@ final class Replacement {
         return order == Rollout.Order.START_FIRST
                 // No task starts beside a leased one, even if the update removes the lease.
                 && draft.spec(old).pace().lease().isEmpty()
+                && !SlotUpdates.keepsSingleWriter(service, draft.spec(service), draft.spec(old), old.slot())
                 // A new volume takes over the old task's writable copy of uploaded files, so that task must have
                 // stopped.
                 && !ArchiveConfigs.mountsVolumeOverWritableCopy(

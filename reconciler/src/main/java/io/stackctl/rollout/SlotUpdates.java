@@ -11,8 +11,10 @@ import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Constraint;
+import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
 import java.util.List;
 
@@ -36,6 +38,20 @@ public final class SlotUpdates {
                         .get(task.node().get())
                         .filter(node -> !Constraints.match(constraints, node))
                         .isPresent();
+    }
+
+    /**
+     * Whether a rollback must stop the outgoing task first, although the restored spec starts first. That order may only be
+     * inherited from an older file, and must not add a writer beside a version that was deployed to have its storage alone.
+     */
+    public static boolean keepsSingleWriter(Service service, ServiceSpec restored, ServiceSpec outgoing, Slot slot) {
+        boolean rollingBack = service.progress() instanceof Progress.Rolling rolling
+                && rolling.direction() == Progress.Direction.BACK;
+        return rollingBack
+                && restored.update().order() == Rollout.Order.START_FIRST
+                && (outgoing.update().order() == Rollout.Order.STOP_FIRST
+                        || outgoing.rollback().order() == Rollout.Order.STOP_FIRST)
+                && WrittenStorage.of(outgoing, slot).stream().anyMatch(storage -> storage.isWrittenBy(restored, slot));
     }
 
     /** Whether the slot has a task of the spec, or has exhausted its restarts with one. */

@@ -111,8 +111,10 @@ final class DockerRequestFacts {
                 prefix + "reservations",
                 number(reservations, "NanoCPUs", 0) + " " + number(reservations, "MemoryBytes", 0) + generic);
         put(prefix + "restart", restart(task.path("RestartPolicy")));
-        put(prefix + "update", rollout(service.path("UpdateConfig")));
-        put(prefix + "rollback", rollout(service.path("RollbackConfig")));
+        String updateOrder = upper(service.path("UpdateConfig"), "Order", "STOP_FIRST");
+        put(prefix + "update", rollout(service.path("UpdateConfig"), updateOrder));
+        // Where Docker sends no rollback order, stackctl deliberately uses the update order.
+        put(prefix + "rollback", rollout(service.path("RollbackConfig"), updateOrder));
         JsonNode placement = task.path("Placement");
         put(
                 prefix + "placement",
@@ -157,11 +159,11 @@ final class DockerRequestFacts {
                 + number(restart, "MaxAttempts", 0) + " " + number(restart, "Window", 0);
     }
 
-    private static String rollout(JsonNode rollout) {
+    private static String rollout(JsonNode rollout, String defaultOrder) {
         long monitor = number(rollout, "Monitor", 0);
         return number(rollout, "Parallelism", 1) + " " + number(rollout, "Delay", 0) + " "
                 + upper(rollout, "FailureAction", "PAUSE") + " " + (monitor == 0 ? 5_000_000_000L : monitor) + " "
-                + (float) rollout.path("MaxFailureRatio").asDouble(0) + " " + upper(rollout, "Order", "STOP_FIRST");
+                + (float) rollout.path("MaxFailureRatio").asDouble(0) + " " + upper(rollout, "Order", defaultOrder);
     }
 
     private static String port(JsonNode port) {

@@ -113,6 +113,27 @@ class IncidentTest {
         assertThat(steps.state()).isEqualTo(ReleaseState.SETTLED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"volume=data, 1", "volume=data start-first, 2", "volume=data read-only, 2"})
+    void aStartFirstRollbackAddsNoWriterBesideAVersionThatStopsFirst(String options, long mostRunning) {
+        steps.deploy("db good:1 replicas=1 volume=data start-first");
+        steps.deploy("db good:2 replicas=1 " + options);
+
+        steps.accepted(ROLLBACK);
+        long observed = 0;
+        for (int step = 0; step < 600; step++) {
+            steps.world.settle(Duration.ofMillis(50));
+            observed = Math.max(
+                    observed,
+                    steps.world.tasks().stream()
+                            .filter(task -> task.phase() == Phase.RUNNING)
+                            .count());
+        }
+
+        assertThat(observed).isEqualTo(mostRunning);
+        assertConvergesTo("a_db good:1 x1");
+    }
+
     private void assertConvergesTo(String... services) {
         assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
         assertThat(steps.services()).containsExactly(services);

@@ -1,0 +1,74 @@
+package io.stackctl.convert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.compose.ComposeLoader;
+import io.stackctl.compose.Environment;
+import io.stackctl.compose.MemoryFiles;
+import io.stackctl.compose.Reading;
+import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.Rollout.Order;
+import io.stackctl.spec.ServiceSpec;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A file without a rollback order rolls back in its update order, except under Docker's rules. */
+class RollbackOrderTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            start-first | replicas: 1                           | START_FIRST | STOP_FIRST
+            start-first | rollback_config: {parallelism: 2}     | START_FIRST | STOP_FIRST
+            start-first | rollback_config: {order: stop-first}  | STOP_FIRST  | STOP_FIRST
+            stop-first  | rollback_config: {order: start-first} | START_FIRST | START_FIRST
+            stop-first  | replicas: 1                           | STOP_FIRST  | STOP_FIRST
+            """)
+    void theOrderIsTheSameInTheSpecTheExportAndTheRequest(String update, String key, Order ours, Order dockers) {
+        String yaml = "services: {web: {image: web, deploy: {update_config: {order: %s, delay: 9s}, %s}}}"
+                .formatted(update, key);
+        String exported = StackExport.of(convert(yaml, Reading.STACKCTL).stack().orElseThrow())
+                .file();
+
+        for (Reading reading : Reading.values()) {
+            Order expected = reading == Reading.DOCKER_STACK ? dockers : ours;
+            assertThat(rollback(yaml, reading).order()).as("%s", reading).isEqualTo(expected);
+            assertThat(rollback(yaml, reading).delay()).isZero();
+            assertThat(requestedOrder(yaml, reading)).as("request, %s", reading).isEqualTo(expected);
+            assertThat(rollback(exported, reading).order())
+                    .as("export, %s", reading)
+                    .isEqualTo(ours);
+        }
+    }
+
+    private static Order requestedOrder(String yaml, Reading reading) {
+        ServiceSpec spec =
+                convert(yaml, reading).stack().orElseThrow().services().getFirst();
+        var service = load(yaml, reading).services().values().iterator().next();
+        String order = ServiceRequest.of(spec, service, name -> name, reading)
+                .at("/RollbackConfig/Order")
+                .asString("");
+        return order.equals("start-first") ? Order.START_FIRST : Order.STOP_FIRST;
+    }
+
+    private static Rollout rollback(String yaml, Reading reading) {
+        return convert(yaml, reading)
+                .stack()
+                .orElseThrow()
+                .services()
+                .getFirst()
+                .rollback();
+    }
+
+    private static StackConverter.Converted convert(String yaml, Reading reading) {
+        return StackConverter.convert("demo", load(yaml, reading), MemoryFiles.of(Map.of()), reading);
+    }
+
+    private static ComposeFile load(String yaml, Reading reading) {
+        var files = MemoryFiles.of(Map.of("stack.yml", yaml));
+        return ComposeLoader.load(List.of("stack.yml"), Environment.empty(), files, reading)
+                .file()
+                .orElseThrow();
+    }
+}
