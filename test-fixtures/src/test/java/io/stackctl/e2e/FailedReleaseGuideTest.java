@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands under "A release went wrong" in docs/reference/rollouts.md. */
+/** Runs the commands under "Find the cause and roll back" in docs/guides/undo-a-release.md. */
 @Tag("e2e")
 class FailedReleaseGuideTest {
     @Test
     void theCommandsExplainAndUndoABadVersionOfASingleReplica(@TempDir Path root) throws IOException {
-        Matcher section = Pattern.compile("(?s)## A release went wrong\\s+```sh\n(.*?)```")
-                .matcher(Files.readString(Path.of("..", "docs", "reference", "rollouts.md")));
+        Matcher section = Pattern.compile("(?s)## Find the cause and roll back\\s+```sh\n(.*?)```")
+                .matcher(Files.readString(Path.of("..", "docs", "guides", "undo-a-release.md")));
         assertThat(section.find()).isTrue();
         String file =
                 "services: {web: {image: '" + TestImages.BOX + "', stop_grace_period: 0s, command: [sh, -c, '%s']}}";

@@ -16,7 +16,7 @@ final class LockOption {
     @Option(
             names = "--lock-wait",
             paramLabel = "DURATION",
-            description = "How long to wait for another deploy, rollback or removal of the stack to finish, e.g. 90s; "
+            description = "How long to wait for another command to release the stack's lock, e.g. 90s; "
                     + "with 0, exit immediately with code 7 if the stack is locked (default: 10m)")
     private Duration wait = Limits.LOCK_TIMEOUT;
 

@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl rollback --to 42 -m 'checkout is slow' demo",
             "",
             "Services, their images, and their secrets and configs are rolled back together, as a new revision.",
+            "Data in volumes stays as it is. A deploy that is only waiting for its rollout gives up its lock at once.",
             "Exit codes: 0 converged; 4 failed; 5 timed out; 6 tasks cannot be placed; 7 stack locked or "
                     + "rollback superseded; 130 interrupted."
         })
