@@ -192,7 +192,9 @@ public final class ServicePlans {
         var draft = draft(state, stored, live.stack(), true, automaticContext(now));
         var spec = VolumeDrivers.keepExisting(draft, stored);
         var version = spec.equals(stored) ? previous.version() : draft.nextVersion(live);
-        draft.put(PlannedService.changed(state, live, live.back(version, rollback, now), spec));
+        Service rolledBack =
+                live.back(version, rollback, now).withPorts(ServicePlanner.ports(live, state.spec(live), spec));
+        draft.put(PlannedService.changed(state, live, rolledBack, spec));
         return List.copyOf(draft.changes);
     }
 

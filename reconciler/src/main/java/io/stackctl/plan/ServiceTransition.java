@@ -7,7 +7,9 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.port.TargetChange;
 import io.stackctl.release.Scaling;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
@@ -87,7 +89,7 @@ record ServiceTransition(
 
     /**
      * Returns the service with the new spec version. A change that starts no task needs no rollout, unless one is
-     * already in progress.
+     * already in progress or a new target port has to be checked.
      */
     Service updated(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
         boolean replacesTasks = Replacement.needed(running, wanted);
@@ -95,7 +97,8 @@ record ServiceTransition(
         // A rollout restarts only the tasks that ended before it began, so these need a new one.
         boolean restarts = startsStoppedService(live) || endedTasks(live, wanted) > 0 || started.revives();
         var progress = switch (live.progress()) {
-            case Progress.Settled settled when !replacesTasks && !restarts && !started.any(now) -> settled;
+            case Progress.Settled settled
+            when !replacesTasks && !restarts && !started.any(now) && !mayCutOffTasks(live, running, wanted) -> settled;
             case Progress.Rolling rolling
             when !replacesTasks && !restarts -> rolling.goingOn(TaskCounts.wanted(state, wanted));
             case Progress.Paused paused
@@ -116,6 +119,12 @@ record ServiceTransition(
                 .withPorts(ServicePlanner.ports(live, running, wanted))
                 .withCanary(canary(live, wanted, replacesTasks).filter(_ -> hasOldTasks));
         return startsStoppedService(live) ? updated.started(progress, now) : updated;
+    }
+
+    private boolean mayCutOffTasks(Service live, ServiceSpec running, ServiceSpec wanted) {
+        return SlotHealth.isLongRunning(wanted)
+                && TargetChange.between(running, wanted).stream()
+                        .anyMatch(change -> state.tasks().of(live.id()).values().anyMatch(change::mayCutOff));
     }
 
     /** Whether scaling down removes every slot in which the update failed. Resuming would then break a serving slot. */

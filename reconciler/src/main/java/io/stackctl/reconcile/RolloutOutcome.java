@@ -24,30 +24,30 @@ import io.stackctl.spec.Rollout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Determines how a rollout ends. */
 final class RolloutOutcome {
 
     private RolloutOutcome() {}
 
-    /** Returns the changes to the service and its stack after too many of its slots failed. */
+    /** Returns the changes to the service and its stack after its rollout has failed. */
     static List<Change> failed(
             TickDraft draft,
             Service service,
             Progress.Rolling rolling,
             Rollout policy,
             SlotRolloutStates slots,
-            Task failed) {
-        String task = failed.id().value();
+            Function<Action, RolloutCause> causeFor) {
         if (rolling.direction() == Progress.Direction.BACK) {
-            return pause(draft, service, rolling, slots, new TaskFailed(Action.PAUSE_ROLLBACK, task));
+            return pause(draft, service, rolling, slots, causeFor.apply(Action.PAUSE_ROLLBACK));
         }
-        RolloutCause pauseCause = new TaskFailed(Action.PAUSE_UPDATE, task);
+        RolloutCause pauseCause = causeFor.apply(Action.PAUSE_UPDATE);
         if (policy.onFailure() != Rollout.OnFailure.ROLLBACK) {
             return pause(draft, service, rolling, slots, pauseCause);
         }
 
-        RolloutCause rollbackCause = new TaskFailed(Action.ROLL_BACK_UPDATE, task);
+        RolloutCause rollbackCause = causeFor.apply(Action.ROLL_BACK_UPDATE);
         Optional<Release> release = RolloutMonitor.releaseToRollBack(draft, service);
         if (release.isPresent()) {
             return ReleaseTransitions.failRelease(draft, release.get(), service, rollbackCause);

@@ -5,6 +5,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.ReplacementBudget;
@@ -31,6 +32,7 @@ final class RolloutStep {
     private final Rollout policy;
     private final SlotRolloutStates slots;
     private final ReplacementBudget budget;
+    private final TargetCheck targets;
 
     private RolloutStep(TickDraft draft, StartOrder order, Service service, Progress.Rolling rolling) {
         this.draft = draft;
@@ -40,6 +42,7 @@ final class RolloutStep {
         this.policy = RolloutMonitor.policy(draft, service, rolling);
         this.slots = SlotRolloutStates.of(draft, service, rolling);
         this.budget = slots.budget(draft, service, rolling);
+        this.targets = TargetCheck.of(draft, service, rolling);
     }
 
     static void run(TickDraft draft, StartOrder order, Service service, Progress.Rolling rolling) {
@@ -65,6 +68,10 @@ final class RolloutStep {
         }
         if (budget.exceedsFailureRatio(slots.failedCount()) && !toleratesFailures()) {
             fail(slots.firstFailedTask());
+            return;
+        }
+        if (targets.failure().isPresent() && !toleratesFailures()) {
+            fail(targets.failure().get());
             return;
         }
         Replacement.dropUnneeded(draft, service);
@@ -167,7 +174,17 @@ final class RolloutStep {
     }
 
     private void fail(Task failed) {
-        draft.put(RolloutOutcome.failed(draft, service, rolling, policy, slots, failed));
+        draft.put(RolloutOutcome.failed(
+                draft,
+                service,
+                rolling,
+                policy,
+                slots,
+                action -> new RolloutCause.TaskFailed(action, failed.id().value())));
+    }
+
+    private void fail(RolloutCause cause) {
+        draft.put(RolloutOutcome.failed(draft, service, rolling, policy, slots, _ -> cause));
     }
 
     /** Slots that were already broken do not count, because a rollback would not repair them. */
@@ -245,6 +262,13 @@ final class RolloutStep {
      * too many of them never come up, the release fails.
      */
     private void finish(Progress outcome) {
+        if (targets.waiting()) {
+            return;
+        }
+        if (targets.failure().isPresent()) {
+            fail(targets.failure().get());
+            return;
+        }
         boolean tooManyNeverStarted = budget.exceedsFailureRatio(failedForGood());
         if (tooManyNeverStarted && outcome instanceof Progress.Paused paused && !paused.userRequested()) {
             Optional<Release> release = releaseUndoneByFailure();

@@ -7,6 +7,8 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.PortReadiness;
+import io.stackctl.schedule.Place;
 import java.time.Instant;
 
 /**
@@ -19,15 +21,15 @@ final class Router implements Stage {
         for (var service : draft.services()) {
             for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
-                    route(draft, service, task);
+                    route(draft, service, place, task);
                 }
             }
         }
     }
 
-    private static void route(TickDraft draft, Service service, Task task) {
+    private static void route(TickDraft draft, Service service, Place place, Task task) {
         switch (task.serving()) {
-            case Serving.Pending pending -> addWhenReady(draft, service, task, pending);
+            case Serving.Pending pending -> addWhenReady(draft, service, place, task, pending);
             case Serving.In _ -> removeIfUnableToServe(draft, service, task);
             case Serving.Leaving(var since, var deadline, var end) -> {
                 if (unreachable(draft, task)) {
@@ -50,13 +52,19 @@ final class Router implements Stage {
         }
     }
 
-    private static void addWhenReady(TickDraft draft, Service service, Task task, Serving.Pending pending) {
+    private static void addWhenReady(
+            TickDraft draft, Service service, Place place, Task task, Serving.Pending pending) {
         boolean requested = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
         if (!requested || task.phase() != Phase.RUNNING || cannotServe(task) || draft.isLost(task.node())) {
             if (pending.entering()) {
                 draft.put(task.serving(Serving.PENDING));
             }
-        } else if (!isForwarded(draft, service, task)
+            return;
+        }
+        if (!pending.entering() && awaitsReadiness(draft, service, place, task)) {
+            return;
+        }
+        if (!isForwarded(draft, service, task)
                 || (pending.entering() && draft.hasApplied(task.node().orElseThrow(), pending.since()))) {
             draft.put(task.serving(new Serving.In(draft.revision())));
         } else if (pending.entering()) {
@@ -64,6 +72,14 @@ final class Router implements Stage {
         } else {
             draft.put(task.serving(new Serving.Pending(draft.revision())));
         }
+    }
+
+    /** If no other task serves, waiting could only prolong the outage. */
+    private static boolean awaitsReadiness(TickDraft draft, Service service, Place place, Task task) {
+        return PortReadiness.presumedReadyAt(draft.state(), service, place, task)
+                        .filter(time -> !hasPassed(draft, service, time))
+                        .isPresent()
+                && othersServe(draft, service);
     }
 
     /** Whether other nodes will forward connections for the task to its node, which must be ready to accept them. */

@@ -9,6 +9,8 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.Task;
+import io.stackctl.port.TargetPorts;
 import io.stackctl.spec.Ipv4Address;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,6 +52,15 @@ final class UnreferencedObjects {
         draft.state().services().get(id).ifPresent(service -> {
             keys.add(service.spec());
             service.previous().ifPresent(version -> keys.add(new SpecKey(id, version)));
+            if (!service.ports().isEmpty()) {
+                var targets = new TargetPorts(draft.state(), service);
+                draft.state()
+                        .tasks()
+                        .of(id)
+                        .values()
+                        .filter(Task::alive)
+                        .forEach(task -> keys.add(new SpecKey(id, targets.lastVersionOf(task))));
+            }
         });
         for (var task : draft.state().tasks().of(id)) {
             keys.add(task.spec());

@@ -13,6 +13,9 @@ public final class Thresholds {
     /** How long a task may lack a node or its data until that counts. The scheduler or the node may not have noticed a change yet. */
     public static final Duration BLOCKED_GRACE = Duration.ofSeconds(10);
 
+    /** How long a running task gets to open a port that it may not be meant to open. */
+    public static final Duration LISTEN_WAIT = Duration.ofSeconds(30);
+
     /** Caps the probation after a single crash, and the monitor period of a command that starts tasks outside a rollout. */
     static final Duration MAX_WATCH = Duration.ofMinutes(1);
 

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Pace;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.copy.ServiceSpecCopy;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,6 +51,9 @@ final class Assignments {
     /** Applies the settings that agents read and that change in place. A task keeps the lease that it started with. */
     private static ServiceSpec withCurrentSettings(ServiceSpec task, ServiceSpec current) {
         ServiceSpec spec = ProjectLifecycle.withCurrentLifecycle(task, current);
+        if (!task.ports().equals(current.ports()) && current.keepsTasksOf(task)) {
+            spec = ServiceSpecCopy.of(spec).ports(current.ports()).build();
+        }
         if (haveSameSettings(spec, current)) {
             return spec;
         }
@@ -60,8 +64,13 @@ final class Assignments {
                         task.pace().lease()));
     }
 
+    /** Whether this change of a service's spec can change the assignments of its existing tasks. */
+    static boolean areAffected(ServiceSpec before, ServiceSpec after) {
+        return !haveSameSettings(before, after) || !before.ports().equals(after.ports()) || !after.keepsTasksOf(before);
+    }
+
     /** Whether the specs agree on the in-place settings that agents read for every service. */
-    static boolean haveSameSettings(ServiceSpec one, ServiceSpec other) {
+    private static boolean haveSameSettings(ServiceSpec one, ServiceSpec other) {
         return one.restart().equals(other.restart())
                 && one.pace().progressDeadline().equals(other.pace().progressDeadline());
     }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TransitPort;
+import io.stackctl.port.TargetPorts;
 import io.stackctl.spec.PortSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,30 +52,36 @@ final class Frontends {
         }
         var serving = ServiceDnsNames.serving(tasks);
         var leaving = ServiceDnsNames.forwardedOnly(tasks);
+        var targets = new TargetPorts(state, service);
         var transit = TransitPort.lookup(service.transit());
         return service.ports().stream()
                 .filter(port -> port.mode() == PortSpec.PublishMode.INGRESS)
                 .flatMap(port -> port.published().stream()
-                        .map(number -> frontend(state, service, port, number, transit.apply(port), serving, leaving)))
+                        .map(number -> frontend(
+                                service,
+                                port,
+                                number,
+                                transit.apply(port),
+                                backends(state, targets, port, serving),
+                                backends(state, targets, port, leaving))))
                 .toList();
     }
 
     private static Frontend frontend(
-            ClusterState state,
             Service service,
             PortSpec port,
             int number,
             Optional<TransitPort> transit,
-            List<Task> serving,
-            List<Task> leaving) {
+            List<Frontend.Backend> serving,
+            List<Frontend.Backend> leaving) {
         return new Frontend(
                 number,
                 port.protocol(),
                 port.hostAddress(),
                 service.id(),
                 service.name(),
-                backends(state, port, serving),
-                backends(state, port, leaving),
+                serving,
+                leaving,
                 transit.map(TransitPort::number),
                 port.parkTimeout(),
                 port.proxyProtocol(),
@@ -98,13 +105,18 @@ final class Frontends {
                 : Optional.empty();
     }
 
-    private static List<Frontend.Backend> backends(ClusterState state, PortSpec port, List<Task> tasks) {
+    /** If no task's version has the port, there is no harm in trying them all, unless connections can wait for one that has. */
+    private static List<Frontend.Backend> backends(
+            ClusterState state, TargetPorts targets, PortSpec port, List<Task> tasks) {
+        boolean triesAll = port.parkTimeout().isEmpty()
+                && tasks.stream().allMatch(task -> targets.of(task, port).isEmpty());
         return tasks.stream()
                 .filter(task -> !task.addresses().isEmpty())
+                .filter(task -> triesAll || targets.of(task, port).isPresent())
                 .map(task -> new Frontend.Backend(
                         task.key(),
                         task.addresses().getFirst().address(),
-                        port.target(),
+                        targets.of(task, port).orElse(port.target()),
                         task.node()
                                 .filter(node -> Endpoints.address(state, node).isPresent())
                                 .flatMap(state.nodes()::get)

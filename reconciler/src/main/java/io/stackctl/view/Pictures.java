@@ -166,7 +166,9 @@ public record Pictures(
             switch (change) {
                 case Change.PutTask(var task) -> tasks.add(task.key());
                 case Change.RemoveTask(var key) -> tasks.add(key);
+                case Change.RemoveSpec(var key) -> services.add(key.service());
                 case Change.PutSpec(var key, var _) -> {
+                    services.add(key.service());
                     if (state.specs().contains(key)) {
                         after.tasks().of(key.service()).forEach(task -> tasks.add(task.key()));
                     }
@@ -190,7 +192,6 @@ public record Pictures(
                         Change.PutTrust _,
                         Change.PutStack _,
                         Change.RemoveStack _,
-                        Change.RemoveSpec _,
                         Change.PutSecret _,
                         Change.PutConfig _,
                         Change.PutLogins _,
@@ -239,9 +240,7 @@ public record Pictures(
     private boolean changesAgentSettings(ClusterState after, ServiceId id) {
         var previous = state.services().get(id).map(Service::spec).flatMap(state.specs()::get);
         var current = after.services().get(id).map(Service::spec).flatMap(after.specs()::get);
-        return previous.isPresent()
-                && current.isPresent()
-                && !Assignments.haveSameSettings(previous.get(), current.get());
+        return previous.isPresent() && current.isPresent() && Assignments.areAffected(previous.get(), current.get());
     }
 
     /**

@@ -2,7 +2,7 @@ package io.stackctl.cluster.reason;
 
 import java.util.List;
 
-/** The published TCP target ports on which a task accepts connections, and those on which it does not. */
+/** The TCP ports on which a task accepts connections, and the targets of published ports on which it does not. */
 public record ListeningPorts(List<Integer> open, List<Integer> closed) {
     public static final ListeningPorts UNKNOWN = new ListeningPorts(List.of(), List.of());
 

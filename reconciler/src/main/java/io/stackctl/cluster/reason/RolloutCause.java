@@ -160,6 +160,6 @@ public sealed interface RolloutCause {
         }
     }
 
-    /** Text from an earlier version that matches no other cause. */
+    /** Text that matches no other cause, as from an earlier version. */
     record Unrecognized(String text, boolean isRequested) implements RolloutCause {}
 }

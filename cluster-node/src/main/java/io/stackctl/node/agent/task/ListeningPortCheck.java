@@ -1,19 +1,21 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.reason.ListeningPorts;
-import io.stackctl.node.agent.process.BootClock;
 import io.stackctl.node.agent.process.OpenPorts;
-import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /*
  * A program needs time after starting before it accepts connections. A health check covers that gap. Without one, the
@@ -22,62 +24,105 @@ import java.util.stream.IntStream;
  * workers often share a server's image.
  */
 /** Checks whether a task accepts connections yet. Used by one runner; not thread-safe. */
-final class ListeningPortCheck {
+public final class ListeningPortCheck {
     /** The poll interval is the time waited so far divided by this value, so polling slows down over time. */
     private static final int POLL_DIVISOR = 16;
 
     /** This many consecutive ports are a range. */
     private static final int RANGE_LENGTH = 5;
 
-    private final TaskRunnerContext context;
-    private final BootClock clock;
+    /** From here on, Linux assigns ports to programs that ask for any port. They differ between tasks. */
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+
+    /** A process that stays invisible for this many checks, while the engine lists it as running, cannot be observed. */
+    private static final int MAX_BLIND_CHECKS = 10;
+
+    private static final Duration BLIND_CHECK_INTERVAL = Duration.ofMillis(100);
+
+    /** A task without published ports may never listen, so it is checked less often, and only for this time. */
+    private static final Duration DISCOVERY_TIME = Duration.ofMinutes(2);
+
+    private static final Duration MIN_DISCOVERY_INTERVAL = Duration.ofMillis(250);
+    private static final int DISCOVERY_DIVISOR = 3;
+
     private Optional<Duration> waitingSince = Optional.empty();
-    /** Whether the task has been a load balancer backend. From then on, the load balancers' target ports apply. */
-    private boolean wasBackend;
+    private Set<Integer> checkedPorts = Set.of();
+    private boolean wasVisible;
+    private int blindChecks;
 
     /** A port stays in here, because a program closes its ports when it stops. */
     private final Set<Integer> opened = new TreeSet<>();
 
-    ListeningPortCheck(TaskRunnerContext context) {
-        this.context = context;
-        this.clock = context.leases().clock();
-    }
-
     /**
      * The result of checking a running container's ports.
      *
+     * @param listening whether the task listens on a published port, or has none that can be checked
      * @param ready whether the task should get traffic: it listens, has no port to wait for, or the wait has timed out
      * @param problem the message for the user if the task does not listen; empty at first, because most tasks start
      *     listening quickly
      * @param recheckDelay the delay until the next check
      */
-    record Result(boolean ready, Optional<String> problem, Optional<Duration> recheckDelay, ListeningPorts ports) {
-        /** Also true if the task has no port to listen on. */
-        boolean isListening() {
-            return ports.closed().isEmpty() || !ports.open().isEmpty();
+    public record Result(
+            boolean listening,
+            boolean ready,
+            Optional<String> problem,
+            Optional<Duration> recheckDelay,
+            ListeningPorts ports) {
+        private static Result passed(Optional<Duration> recheckDelay, ListeningPorts ports) {
+            return new Result(true, true, Optional.empty(), recheckDelay, ports);
         }
     }
 
-    Result check(TaskAssignment task, ContainerState container) {
-        var ports = ports(task);
-        // If the ports were visible before and are not now, the process has exited. The engine will report that.
-        var open = ports.isEmpty()
-                ? Optional.<OpenPorts>empty()
-                : context.processes().openPorts(container).or(() -> waitingSince.map(_ -> OpenPorts.NONE));
-        ListeningPorts observed = open.map(found -> observe(ports, found)).orElse(ListeningPorts.UNKNOWN);
-        if (open.isEmpty() || observed.closed().isEmpty()) {
-            return new Result(true, Optional.empty(), Optional.empty(), observed);
-        }
-        var start = waitingSince.orElseGet(clock::uptime);
+    /** Whether the last check covered the ports that the task has now. */
+    boolean hasChecked(TaskAssignment task, Set<Integer> routed) {
+        return checkedPorts.equals(ports(task, routed));
+    }
+
+    /**
+     * Checks a container that the engine lists as running.
+     *
+     * @param routed the container ports to which the load balancers send connections
+     * @param sockets reads the container's ports; empty if its process is not visible
+     */
+    public Result check(
+            TaskAssignment task, Set<Integer> routed, Supplier<Optional<OpenPorts>> sockets, Duration uptime) {
+        Set<Integer> ports = ports(task, routed);
+        Duration start = waitingSince.filter(_ -> ports.equals(checkedPorts)).orElse(uptime);
         waitingSince = Optional.of(start);
-        var waited = clock.uptime().minus(start);
-        if (!observed.open().isEmpty()) {
-            return new Result(true, Optional.empty(), Optional.of(pollInterval(waited)), observed);
+        checkedPorts = ports;
+        if (isSandboxed(task) || (ports.isEmpty() && !isReachableByName(task))) {
+            return Result.passed(Optional.empty(), ListeningPorts.UNKNOWN);
+        }
+        Optional<OpenPorts> open = sockets.get();
+        wasVisible |= open.isPresent();
+        // If the ports were visible before and are not now, the process has exited. The engine will report that.
+        return wasVisible
+                ? judge(task, ports, open.orElse(OpenPorts.NONE), uptime.minus(start))
+                : judgeInvisible(ports);
+    }
+
+    /** The process has either exited already, which the engine is about to report, or runs where the daemon cannot see it. */
+    private Result judgeInvisible(Set<Integer> ports) {
+        if (ports.isEmpty() || blindChecks == MAX_BLIND_CHECKS) {
+            return Result.passed(Optional.empty(), ListeningPorts.UNKNOWN);
+        }
+        blindChecks++;
+        return new Result(false, false, Optional.empty(), Optional.of(BLIND_CHECK_INTERVAL), ListeningPorts.UNKNOWN);
+    }
+
+    private Result judge(TaskAssignment task, Set<Integer> ports, OpenPorts open, Duration waited) {
+        ListeningPorts observed = observe(ports, open);
+        if (observed.closed().isEmpty()) {
+            return Result.passed(observed.isKnown() ? Optional.empty() : discoveryInterval(waited), observed);
+        }
+        if (!opened.isEmpty()) {
+            return Result.passed(Optional.of(pollInterval(waited)), observed);
         }
         return new Result(
+                false,
                 waited.compareTo(waitLimit(task)) >= 0,
                 waited.compareTo(AgentLimits.LISTEN_REPORT_DELAY) >= 0
-                        ? Optional.of(problem(ports, open.get()))
+                        ? Optional.of(problem(ports, open))
                         : Optional.empty(),
                 Optional.of(pollInterval(waited)),
                 observed);
@@ -86,8 +131,12 @@ final class ListeningPortCheck {
     /** The ports of a range, as for passive FTP, open on demand, so only the lowest published port can count as closed there. */
     private ListeningPorts observe(Set<Integer> ports, OpenPorts found) {
         ports.stream().filter(found.external()::contains).forEach(opened::add);
+        opened.retainAll(ports);
+        Stream<Integer> unpublished = found.external().stream()
+                .filter(port -> port < FIRST_EPHEMERAL_PORT && !ports.contains(port))
+                .sorted();
         return new ListeningPorts(
-                ports.stream().filter(opened::contains).toList(),
+                Stream.concat(opened.stream(), unpublished).toList(),
                 ports.stream()
                         .filter(port -> !opened.contains(port))
                         .filter(port -> !isInRange(ports, port) || port.equals(Collections.min(ports)))
@@ -101,24 +150,20 @@ final class ListeningPortCheck {
 
     /**
      * Returns the ports of which the program must listen on at least one; empty if none is required. The load
-     * balancers' target ports take priority over the task's spec, because a service's ports can change while its tasks
-     * keep running with their original spec.
+     * balancers' targets differ from the spec's while an edit of the ports has not converged.
      */
-    private Set<Integer> ports(TaskAssignment task) {
-        var ports = new TreeSet<Integer>();
-        if (isSandboxed(task)) {
-            return ports;
-        }
-        var targets = context.publishedPorts().targetPorts(task.key());
-        wasBackend |= !targets.isEmpty();
-        ports.addAll(targets);
+    private static Set<Integer> ports(TaskAssignment task, Set<Integer> routed) {
+        var ports = new TreeSet<>(routed);
         for (var port : task.spec().ports()) {
-            boolean applies = port.mode() == PortSpec.PublishMode.HOST || !wasBackend;
-            if (port.protocol() == PortSpec.Protocol.TCP && applies) {
+            if (port.protocol() == PortSpec.Protocol.TCP) {
                 ports.add(port.target());
             }
         }
         return ports;
+    }
+
+    private static boolean isReachableByName(TaskAssignment task) {
+        return !task.addresses().isEmpty() && SlotHealth.isLongRunning(task.spec());
     }
 
     /**
@@ -136,6 +181,12 @@ final class ListeningPortCheck {
     private static Duration waitLimit(TaskAssignment task) {
         var half = task.spec().pace().progressDeadline().dividedBy(2);
         return half.compareTo(AgentLimits.LISTEN_TIMEOUT) < 0 ? half : AgentLimits.LISTEN_TIMEOUT;
+    }
+
+    private static Optional<Duration> discoveryInterval(Duration waited) {
+        return waited.compareTo(DISCOVERY_TIME) < 0
+                ? Optional.of(Collections.max(List.of(MIN_DISCOVERY_INTERVAL, waited.dividedBy(DISCOVERY_DIVISOR))))
+                : Optional.empty();
     }
 
     private static Duration pollInterval(Duration waited) {

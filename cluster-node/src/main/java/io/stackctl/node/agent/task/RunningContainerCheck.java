@@ -15,6 +15,7 @@ import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /** Decides whether a task whose container runs is still starting, is running, or has to be stopped. Not thread-safe. */
 final class RunningContainerCheck {
@@ -41,7 +42,7 @@ final class RunningContainerCheck {
         this.taskContainer = taskContainer;
         this.hooks = hooks;
         this.retries = retries;
-        this.portCheck = new ListeningPortCheck(context);
+        this.portCheck = new ListeningPortCheck();
         this.staleImageCheck = new StaleImageCheck(context);
     }
 
@@ -151,22 +152,31 @@ final class RunningContainerCheck {
         if (!isStarting()
                 && tracker.status().error().isEmpty()
                 && known.isKnown()
-                && known.closed().isEmpty()) {
+                && known.closed().isEmpty()
+                && portCheck.hasChecked(task, routedPorts(task))) {
             return NextStep.ON_SIGNAL;
         }
         // An update may correct the service's ports, even during the check.
         inbox.setWakeOnEveryDesiredState(true);
         boolean reportsProblem =
                 !healthy && (isStarting() || tracker.status().error().isPresent());
-        ListeningPortCheck.Result result = portCheck.check(task, container);
+        ListeningPortCheck.Result result = portCheck.check(
+                task,
+                routedPorts(task),
+                () -> context.processes().openPorts(container),
+                context.leases().clock().uptime());
         inbox.setWakeOnEveryDesiredState(!result.ports().closed().isEmpty());
         if (healthy || result.ready() || !isStarting()) {
             markRunning(container, result.ports());
         }
-        if (reportsProblem && (result.isListening() || result.problem().isPresent())) {
+        if (reportsProblem && (result.listening() || result.problem().isPresent())) {
             tracker.setError(result.problem().map(TaskError.Other::new));
         }
         return new NextStep.OnSignal(result.recheckDelay());
+    }
+
+    private Set<Integer> routedPorts(TaskAssignment task) {
+        return context.publishedPorts().targetPorts(task.key());
     }
 
     private void markRunning(ContainerState container, ListeningPorts ports) {

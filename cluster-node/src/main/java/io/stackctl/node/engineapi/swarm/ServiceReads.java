@@ -14,6 +14,7 @@ import io.stackctl.inspect.ServiceCounts;
 import io.stackctl.inspect.ServiceDetails;
 import io.stackctl.inspect.StateObjects;
 import io.stackctl.node.engineapi.http.ApiPath;
+import io.stackctl.port.TargetChange;
 import io.stackctl.release.Scaling;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
@@ -98,12 +99,13 @@ final class ServiceReads {
     }
 
     /**
-     * Whether the last update replaced tasks. An update that did not, such as scaling, must have no update status,
+     * Whether the last update replaced tasks or their target ports. Any other, such as scaling, must have no update status,
      * because clients that see a completed update do not wait for the tasks.
      */
     private static boolean lastUpdateReplacedTasks(ServiceSpec spec, Optional<ServiceSpec> previous) {
         return !spec.mode().job()
                 && !previous.filter(before -> spec.keepsTasksOf(before)
+                                && TargetChange.between(before, spec).isEmpty()
                                 && spec.placement()
                                         .constraints()
                                         .equals(before.placement().constraints()))

@@ -145,14 +145,47 @@ class ListeningPortCheckTest {
 
     @Test
     void aWarningIsCheckedEveryMinuteAtTheLeast() {
-        bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
-        awaitChecks(1);
-        var listening = new ListeningPortCheck(bench.context());
-        var container = bench.engine.of("t1").orElseThrow();
+        var listening = new ListeningPortCheck();
         var task = publishing(Protocol.TCP).build();
-        assertThat(listening.check(task, container).recheckDelay()).hasValue(AgentLimits.MIN_LISTEN_POLL_INTERVAL);
-        bench.clock.pass(Duration.ofDays(3));
-        assertThat(listening.check(task, container).recheckDelay()).hasValue(Duration.ofMinutes(1));
+        assertThat(listening.check(task, Set.of(), () -> NOTHING, Duration.ZERO).recheckDelay())
+                .hasValue(AgentLimits.MIN_LISTEN_POLL_INTERVAL);
+        assertThat(listening
+                        .check(task, Set.of(), () -> NOTHING, Duration.ofDays(3))
+                        .recheckDelay())
+                .hasValue(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void aTaskThatExitsBeforeTheFirstCheckDoesNotRun() {
+        bench.openPorts = Optional.empty();
+        bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
+        Await.until("the ports were checked", WorkerFixture.LIMIT, () -> bench.openPortsQueried.get() > 0);
+        bench.engine.exit("t1", 1);
+        assertThat(bench.await("t1", Phase.FAILED).runningSince()).isEmpty();
+    }
+
+    @Test
+    void aTaskWhoseProcessIsNeverVisibleRunsWithUnknownPorts() {
+        bench.openPorts = Optional.empty();
+        bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
+        assertThat(bench.await("t1", Phase.RUNNING).activity().ports()).isEqualTo(ListeningPorts.UNKNOWN);
+    }
+
+    @Test
+    void aNewTargetOfARunningTaskIsChecked() {
+        bench.openPorts = WEB;
+        bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
+        bench.await("t1", Phase.RUNNING);
+        bench.follow(nodeState(2).with(publishing("t1", 81, Protocol.TCP)));
+        awaitPorts(new ListeningPorts(List.of(80), List.of(81)));
+    }
+
+    @Test
+    void anUnpublishedPortIsReportedWhenItOpensUnlessItIsEphemeral() {
+        bench.follow(nodeState(1).network("back", "10.0.0.0/24").with(task("t1").on("back", "10.0.0.2")));
+        bench.await("t1", Phase.RUNNING);
+        bench.openPorts = Optional.of(new OpenPorts(Set.of(80, 40_000), Set.of()));
+        awaitPorts(new ListeningPorts(List.of(80), List.of()));
     }
 
     @Test
@@ -199,6 +232,13 @@ class ListeningPortCheckTest {
     private void awaitChecks(int more) {
         int enough = bench.openPortsQueried.get() + more;
         Await.until("the ports were checked", WorkerFixture.LIMIT, () -> bench.openPortsQueried.get() >= enough);
+    }
+
+    private void awaitPorts(ListeningPorts ports) {
+        Await.until(
+                "t1 reports " + ports,
+                WorkerFixture.LIMIT,
+                () -> bench.status("t1").orElseThrow().activity().ports().equals(ports));
     }
 
     private Status awaitError(String part) {
