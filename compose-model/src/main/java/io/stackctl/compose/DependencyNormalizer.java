@@ -60,7 +60,7 @@ final class DependencyNormalizer {
                     value.span(),
                     Code.IGNORED_KEY,
                     "`restart` of a dependency has no effect in a stack",
-                    "dependencies apply only to the first start of a service");
+                    "updating a dependency restarts its dependents only with --project");
         }
         return Optional.empty();
     }

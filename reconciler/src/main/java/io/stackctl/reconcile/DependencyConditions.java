@@ -8,7 +8,9 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
+import io.stackctl.release.Release;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
@@ -31,7 +33,7 @@ final class DependencyConditions {
             return true;
         }
         if (ProjectLifecycle.applies(draft.spec(service))) {
-            return isMetInProject(draft, dependency);
+            return isMetByCurrentSpec(draft, dependency);
         }
         List<Place> places =
                 draft.slotIndex(service).places().stream().filter(Place::inUse).toList();
@@ -62,20 +64,37 @@ final class DependencyConditions {
      * Only tasks of the current spec count. During an update, and for {@code COMPLETED}, every slot must meet the
      * condition; otherwise one slot is enough.
      */
-    static boolean isMetInProject(TickDraft draft, Dependency dependency) {
+    static boolean isMetByCurrentSpec(TickDraft draft, Dependency dependency) {
         Service service = dependency.service();
         if (draft.spec(service).schedule().isPresent()) {
             return true;
         }
         Slots slots = slots(draft, service);
         List<Place> places = slots.kept().stream()
-                .filter(place -> !isBoundToUnavailableNode(draft, place))
+                .filter(place -> !isBoundToUnavailableNode(draft, place) && !awaitsPromotion(draft, service, place))
                 .toList();
-        Predicate<Place> meetsCondition = place -> projectSlotMeets(draft, service, place, dependency.condition());
+        Predicate<Place> meetsCondition = place -> slotMeets(draft, service, place, dependency.condition());
         if (isUpdating(service) || places.isEmpty() || dependency.condition() == Condition.COMPLETED) {
             return slots.missing().isEmpty() && places.stream().allMatch(meetsCondition);
         }
         return places.stream().anyMatch(meetsCondition);
+    }
+
+    private static boolean awaitsPromotion(TickDraft draft, Service service, Place place) {
+        return service.progress() instanceof Progress.Paused paused
+                && paused.cause() instanceof RolloutCause.CanaryReady
+                && !SlotUpdates.hasSpec(draft.state(), draft.spec(service), place);
+    }
+
+    /** Whether an awaited migration is running. In a stack, it can outlast its own rollout unless it is a job. */
+    static boolean isRunningToCompletion(TickDraft draft, Dependency dependency) {
+        ServiceSpec spec = draft.spec(dependency.service());
+        return dependency.condition() == Condition.COMPLETED
+                && !ProjectLifecycle.applies(spec)
+                && Release.failure(dependency.service()).isEmpty()
+                && anyTask(
+                        draft.slotIndex(dependency.service()).places(),
+                        task -> isInLoadBalancers(task) && task.attempts().total() == 0);
     }
 
     private static boolean isBoundToUnavailableNode(TickDraft draft, Place place) {
@@ -93,12 +112,12 @@ final class DependencyConditions {
         };
     }
 
-    private static boolean projectSlotMeets(TickDraft draft, Service service, Place place, Condition condition) {
-        if (ProjectRollout.needsRestart(draft, service, place)) {
+    private static boolean slotMeets(TickDraft draft, Service service, Place place, Condition condition) {
+        if (ProjectLifecycle.applies(draft.spec(service)) && ProjectRollout.needsRestart(draft, service, place)) {
             return false; // Its task ended before this rollout, and has to run again.
         }
         for (Task task : decidingTasks(draft.spec(service), place, condition)) {
-            if (!OutdatedTasks.isOutdated(draft, service, task) && projectTaskMeets(task, condition, draft.now())) {
+            if (!OutdatedTasks.isOutdated(draft, service, task) && taskMeets(task, condition, draft.now())) {
                 return true;
             }
         }
@@ -114,7 +133,7 @@ final class DependencyConditions {
         return place.finalAttempt().map(List::of).orElseGet(place::occupants);
     }
 
-    private static boolean projectTaskMeets(Task task, Condition condition, Instant now) {
+    private static boolean taskMeets(Task task, Condition condition, Instant now) {
         if (task.phase() == Phase.COMPLETE) {
             return true;
         }

@@ -252,6 +252,8 @@ final class Placer implements Stage {
             case Addresses.Allocation.Allocated(var gateways) -> {
                 if (candidate.gaveWay()) {
                     candidate.gate().begin(candidate.place());
+                }
+                if (candidate.gaveWay() || task.volumeWait().isPresent()) {
                     // Its progress deadline starts now.
                     task = task.dueFrom(draft.now());
                 }

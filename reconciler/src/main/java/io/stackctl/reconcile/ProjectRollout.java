@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The steps that the rollout of a project's service adds to a rolling update. {@link ProjectOrder} decides when the
+ * The steps that the rollout of a project's service adds to a rolling update. {@link RolloutOrder} decides when the
  * rollout may proceed.
  */
 final class ProjectRollout {

@@ -143,7 +143,7 @@ final class ReplacementGate {
                 && task.occupiesSlot()
                 && task.node().isPresent()
                 && !draft.isLost(task.node())
-                && !SlotRolloutStates.hasPassed(draft, service, ProgressDeadline.of(draft.spec(service), task));
+                && !SlotRolloutStates.hasPassed(draft, service, ProgressDeadline.of(draft.spec(service), place, task));
     }
 
     /** The order of the service's current spec, which may be newer than that of its tasks. */

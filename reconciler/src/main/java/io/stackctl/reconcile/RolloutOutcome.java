@@ -66,7 +66,7 @@ final class RolloutOutcome {
         return ServicePlans.automaticRollback(draft.state(), service, rollback, draft.now());
     }
 
-    /** Returns the changes after a dependency of a project's service failed. The service's old tasks keep running. */
+    /** Returns the changes after a dependency of the service failed. The service's old tasks keep running. */
     static List<Change> dependencyFailed(
             TickDraft draft,
             Service service,

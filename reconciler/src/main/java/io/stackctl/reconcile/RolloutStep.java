@@ -16,6 +16,7 @@ import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.ProjectLifecycle;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,13 +96,15 @@ final class RolloutStep {
             return;
         }
 
-        int inProgress = slots.count(SlotRolloutState.Stage.IN_WORK);
         if (!toUpdate.isEmpty()) {
             replaceWithin(updatable, toUpdate, canaryLimit);
             return;
         }
-        if (inProgress == 0 && !draft.reachedChangeLimit()) {
-            RolloutOutcome.finalOutcome(draft, service, rolling, slots).ifPresent(this::finish);
+        // The delay only separates replacements, and none is left.
+        SlotRolloutStates undelayed =
+                policy.delay().isZero() ? slots : SlotRolloutStates.of(draft, service, rolling, Duration.ZERO);
+        if (undelayed.count(SlotRolloutState.Stage.IN_WORK) == 0 && !draft.reachedChangeLimit()) {
+            RolloutOutcome.finalOutcome(draft, service, rolling, undelayed).ifPresent(this::finish);
         }
     }
 
@@ -230,9 +233,9 @@ final class RolloutStep {
                 .toList();
     }
 
-    /** The dependency that keeps a project's rollout from replacing or starting a task. */
+    /** The dependency that keeps the rollout from replacing or starting a task. */
     private Optional<Dependency> blockingDependency(List<Place> toUpdate) {
-        if (order.projectOrder(service).isEmpty()) {
+        if (order.rolloutOrder(service).isEmpty()) {
             return Optional.empty();
         }
         boolean needsToStartTask =
@@ -246,14 +249,18 @@ final class RolloutStep {
 
     private void waitOrFail(Dependency dependency) {
         draft.keepAwake(service);
-        Optional<Instant> giveUp = order.projectOrder(service).orElseThrow().giveUpTime(service, rolling, dependency);
+        Optional<Instant> giveUp = order.rolloutOrder(service).orElseThrow().giveUpTime(service, rolling, dependency);
         if (giveUp.isEmpty()) {
             return;
         }
         if (draft.now().isBefore(giveUp.get())) {
             draft.wakeAt(service, giveUp.get());
         } else {
-            draft.put(RolloutOutcome.dependencyFailed(draft, service, rolling, policy, slots, dependency));
+            // A rollback would interrupt a migration that may only be slow.
+            Rollout action = DependencyConditions.isRunningToCompletion(draft, dependency)
+                    ? policy.with(Rollout.OnFailure.PAUSE)
+                    : policy;
+            draft.put(RolloutOutcome.dependencyFailed(draft, service, rolling, action, slots, dependency));
         }
     }
 

@@ -16,6 +16,7 @@ import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.ProjectLifecycle;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +25,20 @@ import java.util.Optional;
 /** The rollout states of a service's slots, in slot order. */
 record SlotRolloutStates(List<SlotRolloutState> all) {
     static SlotRolloutStates of(TickDraft draft, Service service, Progress.Rolling rolling) {
+        return of(
+                draft,
+                service,
+                rolling,
+                RolloutMonitor.policy(draft, service, rolling).delay());
+    }
+
+    /** A slot stays in progress for {@code delay} after its new task has come up. */
+    static SlotRolloutStates of(TickDraft draft, Service service, Progress.Rolling rolling, Duration delay) {
         var all = new ArrayList<SlotRolloutState>();
         var broken = new BrokenSlots(draft, service);
         for (var place : draft.slotIndex(service).places()) {
             if (place.inUse() && !Replacement.isOnExcludedNode(draft, service, place)) {
-                all.add(of(draft, service, rolling, broken, place));
+                all.add(of(draft, service, rolling, delay, broken, place));
             }
         }
         return new SlotRolloutStates(UnplacedSlots.classify(draft, service, rolling, all));
@@ -82,7 +92,12 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     }
 
     private static SlotRolloutState of(
-            TickDraft draft, Service service, Progress.Rolling rolling, BrokenSlots broken, Place place) {
+            TickDraft draft,
+            Service service,
+            Progress.Rolling rolling,
+            Duration delay,
+            BrokenSlots broken,
+            Place place) {
         Optional<Task> current = Optional.empty();
         boolean hasOutdatedTask = false;
         for (var task : place.tasks()) {
@@ -93,7 +108,8 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             }
         }
         if (current.isPresent()) {
-            SlotRolloutState slot = classifyCurrent(draft, service, rolling, place, current.get(), hasOutdatedTask);
+            SlotRolloutState slot =
+                    classifyCurrent(draft, service, rolling, delay, place, current.get(), hasOutdatedTask);
             return SlotEvidence.ofLiveTask(draft, service, rolling, broken, slot, current.get());
         }
         return lastAttempt(draft, service, rolling, place)
@@ -106,6 +122,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             TickDraft draft,
             Service service,
             Progress.Rolling rolling,
+            Duration delay,
             Place place,
             Task task,
             boolean hasOutdatedTask) {
@@ -116,7 +133,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                     SlotAvailability.outdated(place), SlotRolloutState.Stage.LEFT_OUT, Optional.empty());
         }
         var availability = SlotAvailability.ofTask(draft.spec(service), place, task, draft.now());
-        boolean overdue = !serves && isOverdue(draft, service, rolling, task);
+        boolean overdue = !serves && isOverdue(draft, service, rolling, place, task);
         // A one-shot service may need several attempts, as its restart policy allows.
         boolean oneShot = ProjectLifecycle.isOneShot(draft.spec(service));
         boolean failed = created && ((task.attempts().early() > 0 && !oneShot) || overdue);
@@ -137,7 +154,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             List<Instant> ends = task.attempts().recent();
             boolean delayElapsed = !created
                     || ends.size() < task.attempts().total()
-                    || hasPassed(draft, service, ends.getFirst().plus(policy.delay()));
+                    || hasPassed(draft, service, ends.getFirst().plus(delay));
             return new SlotRolloutState(
                     availability, delayElapsed ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.IN_WORK, failure);
         }
@@ -145,7 +162,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         if (serves && !hasOutdatedTask && !job && !oneShot) {
             return new SlotRolloutState(
                     availability,
-                    created ? stageOnceServing(draft, service, rolling, task) : SlotRolloutState.Stage.DONE,
+                    created ? stageOnceServing(draft, service, rolling, delay, task) : SlotRolloutState.Stage.DONE,
                     failure);
         }
         return new SlotRolloutState(
@@ -167,10 +184,10 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     }
 
     private static SlotRolloutState.Stage stageOnceServing(
-            TickDraft draft, Service service, Progress.Rolling rolling, Task task) {
+            TickDraft draft, Service service, Progress.Rolling rolling, Duration delay, Task task) {
         var policy = RolloutMonitor.policy(draft, service, rolling);
         var since = task.status().runningSince().orElse(draft.now());
-        if (!hasPassed(draft, service, since.plus(policy.delay()))) {
+        if (!hasPassed(draft, service, since.plus(delay))) {
             return task.attempts().early() > 0 ? SlotRolloutState.Stage.WATCHED : SlotRolloutState.Stage.IN_WORK;
         }
         return hasPassed(draft, service, since.plus(policy.monitor()))
@@ -234,16 +251,18 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
      * next attempt after a failure is due only after the deadline, as with periodic tasks, the slot is overdue
      * immediately.
      */
-    private static boolean isOverdue(TickDraft draft, Service service, Progress.Rolling rolling, Task task) {
+    private static boolean isOverdue(
+            TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
 
         var progressDeadline = draft.spec(service).pace().progressDeadline();
         boolean nextTooLate = SlotHealth.restarts(task) > 0
+                && draft.now().isBefore(task.notBefore())
                 && !task.notBefore().isBefore(task.createdAt().plus(progressDeadline));
         Instant limit = ProgressDeadline.of(
                 draft.spec(service), rolling, task, ProjectRollout.deadline(draft, service, rolling));
         return !(task.serving() instanceof Serving.In)
                 && (nextTooLate || hasPassed(draft, service, limit))
-                && !new StartOrder(draft).waitsForStartingDependency(service, task);
+                && !new StartWaits(draft, service).suspendsDeadline(place, task);
     }
 
     /** Schedules a tick for that time if it has not passed. */

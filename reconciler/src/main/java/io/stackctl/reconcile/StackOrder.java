@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The {@code depends_on} policy of a stack: a service waits for its direct dependencies, and only before its first start.
- * Restarts, updates and scaling ignore the order. If a dependency never comes up, its rollout fails, and then the rollout
+ * The {@code depends_on} policy for the first start of a stack's service: it waits for its direct dependencies, whatever
+ * their version. If a dependency never comes up, its rollout fails, and then the rollout
  * of the waiting service fails too.
  */
 final class StackOrder {

@@ -10,6 +10,7 @@ import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.project.SharedNamespaces;
 import java.util.Map;
 import java.util.Optional;
@@ -17,57 +18,72 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code depends_on} with one of two policies over the {@link DependencyGraph}: {@link ProjectOrder} during the
- * rollout of a project's service, and {@link StackOrder} otherwise. Results are cached, so an instance is valid for one
- * stage.
+ * Implements {@code depends_on} with two policies over the {@link DependencyGraph}: {@link RolloutOrder} during a rollout,
+ * and {@link StackOrder} for a first start outside the rollout of a project. Results are cached, so an instance is valid
+ * for one stage.
  */
 final class StartOrder {
     private final TickDraft draft;
     private final Map<ServiceId, Optional<Dependency>> blockingDependencies = new TreeMap<>();
-    private final Map<StackId, ProjectOrder> projectOrders = new TreeMap<>();
+    private final Map<ServiceId, Optional<Dependency>> blockingFirstStarts = new TreeMap<>();
+    private final Map<StackId, RolloutOrder> rolloutOrders = new TreeMap<>();
     private @Nullable StackOrder stackOrder;
 
     StartOrder(TickDraft draft) {
         this.draft = draft;
     }
 
-    /** Present for a project's service that has dependencies and an unfinished rollout. */
-    Optional<ProjectOrder> projectOrder(Service service) {
+    /** Present for a service whose unfinished rollout follows its dependencies. */
+    Optional<RolloutOrder> rolloutOrder(Service service) {
         boolean unfinished = isRolling(service) || service.progress() instanceof Progress.Paused;
         if (!unfinished || !hasDependencies(service)) {
             return Optional.empty();
         }
-        return ProjectRollout.release(draft, service).map(this::orderOf);
+        return RolloutOrder.release(draft, service).map(this::orderOf);
     }
 
-    private ProjectOrder orderOf(Release release) {
-        return projectOrders.computeIfAbsent(release.stack().id(), _ -> new ProjectOrder(draft, release));
+    private RolloutOrder orderOf(Release release) {
+        return rolloutOrders.computeIfAbsent(release.stack().id(), _ -> new RolloutOrder(draft, release));
     }
 
-    /** The dependency that the service waits for. */
+    /** The dependency that the service's rollout waits for. */
     Optional<Dependency> blockingDependency(Service service) {
         if (!hasDependencies(service)) {
             return Optional.empty();
         }
-        return blockingDependencies.computeIfAbsent(service.id(), _ -> applyPolicy(service));
+        return blockingDependencies.computeIfAbsent(service.id(), _ -> applyRolloutOrder(service));
     }
 
     /** The dependency that the task waits for. */
     Optional<Dependency> blockingDependency(Service service, Place place, Task task) {
         Optional<Dependency> blocking = blockingDependency(service);
-        if (projectOrder(service).isEmpty() || ProjectRollout.awaitsStart(draft, service, place, task)) {
+        if (blocking.isEmpty()) {
+            return blockingFirstStart(service);
+        }
+        if (ProjectRollout.awaitsStart(draft, service, place, task)) {
             return blocking;
         }
-        // In a project, the replacement for a crashed or evicted task waits in only one case.
-        return blocking.filter(dependency -> waitsForNamespaceOwnerUpdate(service, task, dependency.service()));
+        // The replacement for a crashed or evicted task waits in only one case.
+        return blocking.filter(dependency -> waitsForNamespaceOwnerUpdate(service, task, dependency.service()))
+                .or(() -> blockingFirstStart(service));
     }
 
-    private Optional<Dependency> applyPolicy(Service service) {
-        Optional<ProjectOrder> project = projectOrder(service);
-        if (project.isPresent()) {
-            project.get().wakeAtRollbackDeadline(service);
-            return project.get().blockingDependency(service);
+    private Optional<Dependency> applyRolloutOrder(Service service) {
+        Optional<RolloutOrder> order = rolloutOrder(service);
+        order.ifPresent(found -> found.wakeAtRollbackDeadline(service));
+        return order.flatMap(found -> found.blockingDependency(service));
+    }
+
+    private Optional<Dependency> blockingFirstStart(Service service) {
+        if (!hasDependencies(service)
+                || (ProjectLifecycle.applies(draft.spec(service))
+                        && rolloutOrder(service).isPresent())) {
+            return Optional.empty();
         }
+        return blockingFirstStarts.computeIfAbsent(service.id(), _ -> applyStackOrder(service));
+    }
+
+    private Optional<Dependency> applyStackOrder(Service service) {
         if (stackOrder == null) {
             stackOrder = new StackOrder(draft);
         }
@@ -94,21 +110,12 @@ final class StartOrder {
         Place place = draft.slotIndex(service).place(task.slot()).orElseThrow();
         Optional<Dependency> blocking = blockingDependency(service, place, task);
         if (blocking.isEmpty()) {
-            return isAboutToBeUnblocked(task);
+            // The wait reason is from an earlier tick, so the task is about to start.
+            return task.waitsFor(WaitReason.Dependency.class);
         }
-        // In a project, the Updater stage decides when to give up.
-        return projectOrder(service).isPresent() || isRolling(blocking.get().service());
-    }
-
-    /** For a task whose dependencies are met. Its wait reason is from an earlier tick. */
-    private boolean isAboutToBeUnblocked(Task task) {
-        if (!isBlocked(task) || task.waitsFor(WaitReason.Storage.class)) {
-            return false;
-        }
-        if (task.waitsFor(WaitReason.NamespaceOwner.class)) {
-            return NamespaceJoins.ownerMayBecomeJoinable(draft, task);
-        }
-        return true;
+        // If the whole rollout waits, the Updater stage decides when to give up.
+        return blockingDependency(service).isPresent()
+                || isRolling(blocking.get().service());
     }
 
     /** Whether a scheduled task has a wait reason. */

@@ -43,12 +43,12 @@ final class Starter implements Stage {
         }
     }
 
-    /** In a project, the old task serves for as long as its replacement waits for a dependency. */
+    /** The old task serves for as long as its replacement waits for a dependency. */
     private static boolean keepsOldTask(StartOrder order, Service service, Place place) {
         var staying = place.occupants();
         return staying.size() > 1
                 && staying.getFirst().desired() != Desired.READY
-                && order.projectOrder(service).isPresent()
+                && order.rolloutOrder(service).isPresent()
                 && order.blockingDependency(service, place, staying.getLast()).isPresent();
     }
 
@@ -95,7 +95,7 @@ final class Starter implements Stage {
         if (keepsOldTask(order, service, place)) {
             order.blockingDependency(service, place, task)
                     .ifPresent(dependency -> markWaiting(draft, service, task, dependency.waitReason()));
-        } else if (StartOrder.isBlocked(task) && task.waitsFor(WaitReason.Dependency.class)) {
+        } else if (StartOrder.isBlocked(task)) {
             draft.put(clearWaiting(draft, task));
         }
     }
@@ -106,14 +106,20 @@ final class Starter implements Stage {
      */
     private static void markWaiting(TickDraft draft, Service service, Task task, WaitReason reason) {
         if (task.node().isPresent()) {
-            draft.putWaitReason(task, reason);
+            // The previous writer is told to stop only now, however long the task has waited for something else.
+            boolean beginsStorageWait =
+                    reason instanceof WaitReason.Storage && !task.waitsFor(WaitReason.Storage.class);
+            draft.putWaitReason(beginsStorageWait ? task.dueFrom(draft.now()) : task, reason);
         }
         draft.keepAwake(service);
     }
 
-    /** Clears the waiting reason. The task's progress deadline starts now. */
+    /** Clears the waiting reason. If the task had to wait, its progress deadline starts now. */
     private static Task clearWaiting(TickDraft draft, Task task) {
-        return StartOrder.isBlocked(task) ? task.waitingFor(Optional.empty()).dueFrom(draft.now()) : task;
+        if (StartOrder.isBlocked(task)) {
+            return task.waitingFor(Optional.empty()).dueFrom(draft.now());
+        }
+        return task.after().isPresent() ? task.dueFrom(draft.now()) : task;
     }
 
     /**

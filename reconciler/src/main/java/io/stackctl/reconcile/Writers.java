@@ -59,14 +59,25 @@ final class Writers {
     /** Why the task must not start yet; empty if no rival is in its way. */
     Optional<WaitReason> waitReason(Task task) {
         for (Writer own : writers(task)) {
-            Optional<Writer> blocker = findRival(
-                    own, rival -> mayRun(rival.task()) || (rival.outranks(own) && isAboutToRun(rival.task())));
+            Optional<Writer> blocker = findBlocker(own);
             if (blocker.isPresent()) {
                 String writer = service(blocker.get()).name();
                 return Optional.of(new WaitReason.Storage(own.storage().description(), writer));
             }
         }
         return Optional.empty();
+    }
+
+    /** The rival that {@link #waitReason} describes. */
+    Optional<Task> blockingTask(Task task) {
+        return writers(task).stream()
+                .flatMap(own -> findBlocker(own).stream())
+                .map(Writer::task)
+                .findFirst();
+    }
+
+    private Optional<Writer> findBlocker(Writer own) {
+        return findRival(own, rival -> mayRun(rival.task()) || (rival.outranks(own) && isAboutToRun(rival.task())));
     }
 
     /** Whether the task must stop for a rival. It keeps running if, for example, the rival's image is missing. */

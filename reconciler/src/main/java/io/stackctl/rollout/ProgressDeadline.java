@@ -1,14 +1,20 @@
 package io.stackctl.rollout;
 
+import io.stackctl.cluster.Attempts;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Place;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Computes when a task that does not serve counts as failed. */
 public final class ProgressDeadline {
@@ -24,13 +30,53 @@ public final class ProgressDeadline {
                 .plus(spec.pace().progressDeadline());
     }
 
+    /** As {@link #of(ServiceSpec, Task)}, but allows for older tasks, which are assumed to have the spec's grace period. */
+    public static Instant of(ServiceSpec spec, Place place, Task task) {
+        Instant own = of(spec, task);
+        return behindOldTasks(spec, place, task, _ -> spec)
+                .filter(own::isBefore)
+                .orElse(own);
+    }
+
+    /**
+     * The deadline of a task that may start only after the older tasks of its slot have ended. It counts from their end, or
+     * from when they should have been killed. Empty if the task waits for no such task.
+     */
+    public static Optional<Instant> behindOldTasks(
+            ServiceSpec spec, Place place, Task task, Function<Task, ServiceSpec> specs) {
+        if (task.desired() != Desired.READY || task.after().isEmpty()) {
+            return Optional.empty();
+        }
+        List<Instant> deadlines = new ArrayList<>();
+        for (Task old : place.tasks()) {
+            if (isStopping(old)) {
+                deadlines.add(of(spec, task).plus(timeToStop(spec, specs.apply(old))));
+            } else if (!old.alive() && old.status().at().isAfter(task.createdAt())) {
+                deadlines.add(old.status().at().plus(spec.pace().progressDeadline()));
+            }
+        }
+        return deadlines.stream().max(Comparator.naturalOrder());
+    }
+
+    /** Whether the task is draining or has been told to stop, and has not ended yet. */
+    public static boolean isStopping(Task task) {
+        return task.alive() && !task.occupiesSlot() && task.node().isPresent();
+    }
+
+    /** The longest regular shutdown. The drain time changes in place, whereas a task keeps its grace period. */
+    public static Duration timeToStop(ServiceSpec ofService, ServiceSpec ofTask) {
+        return Limits.ACKNOWLEDGE_WITHIN
+                .plus(ofService.pace().drain())
+                .plus(ofTask.container().stopGrace());
+    }
+
     /** How long a service may keep crashing after its monitor period, once the rest of its stack is up. */
     public static Duration forLateCrashes(ServiceSpec spec) {
         return spec.pace().progressDeadline().dividedBy(10);
     }
 
     /**
-     * The deadline counts from the start of the rollout for a slot that keeps failing, and from the task's own start
+     * The deadline counts from the first failure for a slot that keeps failing, and from the task's own start
      * otherwise. A crash-looping slot is abandoned after half the deadline but no sooner, because it may be waiting for
      * another service whose image is still being pulled.
      *
@@ -41,7 +87,7 @@ public final class ProgressDeadline {
         // One longer run resets the count of failures in a row, but must not extend the rollout.
         boolean keepsFailing = task.attempts().consecutive() >= (crashLooping ? 1 : Limits.RESTARTS_AT_POLICY_DELAY);
         Instant from = keepsFailing
-                ? rolling.startedAt()
+                ? failingSince(rolling, task.attempts())
                 : Collections.max(List.of(rolling.startedAt(), task.createdAt(), task.notBefore()));
         Duration allowed = spec.pace().progressDeadline();
         if (crashLooping || timeout.isEmpty()) {
@@ -51,5 +97,13 @@ public final class ProgressDeadline {
                 (double) Duration.between(rolling.startedAt(), timeout.get()).toMillis() / USUAL_TIMEOUT.toMillis();
         Instant limit = from.plusMillis(Math.round(allowed.toMillis() * Math.max(1, stretch)));
         return task.status().unhealthy() ? Collections.min(List.of(limit, timeout.get())) : limit;
+    }
+
+    /** The start of the rollout stands in for a first failure that precedes it, or that the history has dropped. */
+    private static Instant failingSince(Progress.Rolling rolling, Attempts attempts) {
+        return attempts.recent().stream()
+                .findFirst()
+                .filter(first -> attempts.recent().size() == attempts.total() && first.isAfter(rolling.startedAt()))
+                .orElse(rolling.startedAt());
     }
 }

@@ -65,7 +65,7 @@ public sealed interface ServiceVerdict {
         }
         return atThisMoment instanceof Starting
                         && SlotHealth.isLongRunning(spec)
-                        && SlotAvailability.isStuck(spec, task, now)
+                        && SlotAvailability.isStuck(spec, place, task, now)
                 ? new Blocked(task)
                 : atThisMoment;
     }

@@ -102,16 +102,16 @@ public record SlotAvailability(Place place, State state, Role role, Task task, O
     }
 
     private static SlotAvailability ofStarting(ServiceSpec spec, Place place, Task task, Instant now) {
-        if (isStuck(spec, task, now) || SlotHealth.isOnProbation(spec, place, task, now)) {
+        if (isStuck(spec, place, task, now) || SlotHealth.isOnProbation(spec, place, task, now)) {
             return new SlotAvailability(place, State.FAILING, task, Optional.empty());
         }
-        return new SlotAvailability(place, State.STARTING, task, Optional.of(ProgressDeadline.of(spec, task)));
+        return new SlotAvailability(place, State.STARTING, task, Optional.of(ProgressDeadline.of(spec, place, task)));
     }
 
     /** For a task that does not serve. A project's task may be unhealthy while it starts. */
-    static boolean isStuck(ServiceSpec spec, Task task, Instant now) {
+    static boolean isStuck(ServiceSpec spec, Place place, Task task, Instant now) {
         boolean becameUnhealthy = task.status().unhealthy() && task.phase() == Phase.RUNNING;
-        return becameUnhealthy || !now.isBefore(ProgressDeadline.of(spec, task));
+        return becameUnhealthy || !now.isBefore(ProgressDeadline.of(spec, place, task));
     }
 
     public SlotAvailability with(State other) {

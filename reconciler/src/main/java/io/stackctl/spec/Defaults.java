@@ -20,7 +20,7 @@ public final class Defaults {
     /** How long in-flight requests have to finish after a task leaves the load balancers. */
     public static final Duration DRAIN = Duration.ofSeconds(1);
 
-    /** A task that is not serving this long after its creation counts as failed. */
+    /** A task that is not serving this long after it may start counts as failed. */
     public static final Duration PROGRESS_DEADLINE = Duration.ofMinutes(10);
 
     private Defaults() {}

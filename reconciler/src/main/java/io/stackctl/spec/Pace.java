@@ -7,7 +7,7 @@ import java.util.Optional;
  * The task lifecycle timings that stackctl adds to Docker's.
  *
  * @param drain how long a task keeps running between leaving all load balancers and receiving its stop signal
- * @param progressDeadline a task that is not serving this long after its creation counts as failed
+ * @param progressDeadline a task that is not serving this long after it may start counts as failed
  * @param lease present for tasks that must never run twice at the same time; empty for tasks that keep running without
  *     contact with the managers
  */

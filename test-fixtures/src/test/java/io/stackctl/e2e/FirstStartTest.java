@@ -25,7 +25,7 @@ class FirstStartTest {
         assertThat(started(web)).isAfter(started(only("db")).plusSeconds(1));
         assertThat(failures()).isEmpty();
 
-        // Dependencies apply only to the first start: the new web task runs without a new migration.
+        // An unchanged migration does not run again for the new web task.
         deployed("one", "three");
         assertThat(only("web").getConfig().getLabels()).containsEntry("mark", "three");
         assertThat(failures()).isEmpty();

@@ -3,8 +3,10 @@ package io.stackctl.cli.progress;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.output.Durations;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.StackRevision;
@@ -20,7 +22,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -37,6 +39,53 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                 .toList();
     }
 
+    /** Whether a rollout may not start its next task yet, for a reason that has a time limit of its own. */
+    public boolean defersStart() {
+        return status.services().stream()
+                .anyMatch(service -> service.service().progress() instanceof Progress.Rolling rolling
+                        && (delayEnd(service, rolling).isPresent()
+                                || Place.all(service.tasks()).stream().anyMatch(RolloutWaits::isDeferred)));
+    }
+
+    private static boolean isDeferred(Place place) {
+        Task task = place.newest();
+        if (!task.alive() || !task.occupiesSlot()) {
+            return false;
+        }
+        WaitReason reason = task.waitReason().orElse(null);
+        boolean oldTaskIsStopping = task.desired() == Desired.READY
+                && task.after().isPresent()
+                && place.tasks().stream().anyMatch(ProgressDeadline::isStopping);
+        return oldTaskIsStopping
+                || reason instanceof WaitReason.Storage
+                || reason instanceof WaitReason.Restore
+                || (reason instanceof WaitReason.LeaseHolder holder && !holder.unstoppable())
+                || (reason instanceof WaitReason.Volume volume && volume.inProgress());
+    }
+
+    /** Empty unless the update delay is running and another replica is left to update. */
+    private Optional<Instant> delayEnd(ServiceState service, Progress.Rolling rolling) {
+        List<Task> tasks = service.tasks().stream().filter(Task::occupiesSlot).toList();
+        List<Task> updated = tasks.stream()
+                .filter(task -> task.version().equals(service.service().version()))
+                .toList();
+        if (updated.size() >= Math.min(tasks.size(), service.service().canary().orElse(Integer.MAX_VALUE))) {
+            return Optional.empty();
+        }
+        return updated.stream()
+                .filter(task -> task.creationOrder().compareTo(rolling.startPosition()) >= 0)
+                .flatMap(task -> task.status().runningSince().stream())
+                .map(since -> since.plus(policy(service, rolling).delay()))
+                .filter(status.at()::isBefore)
+                .min(Comparator.naturalOrder());
+    }
+
+    private static Rollout policy(ServiceState service, Progress.Rolling rolling) {
+        return rolling.direction() == Progress.Direction.FORWARD
+                ? service.spec().update()
+                : service.spec().rollback();
+    }
+
     private Optional<String> rolloutWait(ServiceState service) {
         if (!(service.service().progress() instanceof Progress.Rolling rolling)) {
             return Optional.empty();
@@ -46,19 +95,21 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                         && place.newest().occupiesSlot()
                         && place.newest().version().equals(service.service().version()))
                 .toList();
-        Optional<Task> starting = updated.stream()
-                .map(Place::newest)
-                .filter(task -> !(task.serving() instanceof Serving.In))
+        Optional<Place> starting = updated.stream()
+                .filter(place -> !(place.newest().serving() instanceof Serving.In))
                 .findFirst();
         if (starting.isPresent()) {
             return Optional.of(startWait(service, rolling, starting.get()));
         }
         return updated.stream()
                 .flatMap(place -> monitorWait(service, rolling, place).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> delayEnd(service, rolling)
+                        .map(end -> "the delay before the next replica ends in " + until(end)));
     }
 
-    private String startWait(ServiceState service, Progress.Rolling rolling, Task task) {
+    private String startWait(ServiceState service, Progress.Rolling rolling, Place place) {
+        Task task = place.newest();
         String reason = TaskDescriptions.waitReason(task, service, status.nodes(), status.at());
         boolean awaitsHealth = task.status().activity().isProcessStarted() && TaskDescriptions.hasHealthcheck(service);
         String state = label(task)
@@ -66,7 +117,8 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                         ? " has not passed its health check yet"
                         : " is " + TaskDescriptions.state(task, service))
                 + (reason.isEmpty() ? "" : " (" + reason + ")");
-        if (task.waitsFor(WaitReason.Dependency.class)) {
+        boolean awaitsPermission = task.desired() == Desired.READY && task.phase() == Phase.READY;
+        if (awaitsPermission || task.waitsFor(WaitReason.Dependency.class) || isDeferred(place)) {
             return state;
         }
         Optional<Instant> timeout = revision.flatMap(StackRevision::deadline)
@@ -81,10 +133,9 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         ServiceSpec spec = service.spec();
         Task task = place.newest();
         boolean forward = rolling.direction() == Progress.Direction.FORWARD;
-        Rollout policy = forward ? spec.update() : spec.rollback();
         Optional<Duration> probation = SlotHealth.probation(spec, place, task)
                 .or(() -> SlotHealth.inheritedProbation(spec, place).filter(_ -> forward));
-        Duration wait = probation.orElse(Collections.max(List.of(policy.monitor(), policy.delay())));
+        Duration wait = probation.orElse(policy(service, rolling).monitor());
         return task.status()
                 .runningSince()
                 .map(since -> since.plus(wait))

@@ -12,6 +12,7 @@ import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.text.ImageName;
 import io.stackctl.view.StackPhase;
@@ -118,12 +119,11 @@ final class ServiceViews {
     }
 
     /**
-     * Returns the dependency that this service's rollout is waiting for. In a compose project, a service gets no new
+     * Returns the dependency that this service's rollout is waiting for. A service gets no new
      * tasks while one of its dependencies is being updated.
      */
     private Optional<String> awaitedDependency() {
-        if (!ProjectLifecycle.applies(service.spec())
-                || !(service.service().progress() instanceof Progress.Rolling rolling)
+        if (!(service.service().progress() instanceof Progress.Rolling rolling)
                 || done == desired
                 || service.tasks().stream()
                         .anyMatch(task -> task.creationOrder().compareTo(rolling.startPosition()) >= 0)) {
@@ -135,6 +135,8 @@ final class ServiceViews {
                         .filter(other -> other.service().progress() instanceof Progress.Rolling)
                         .map(ServiceState::shortName)
                         .filter(name -> dependencies.on().containsKey(name))
+                        .filter(name -> ProjectLifecycle.applies(service.spec())
+                                || dependencies.on().get(name) != Condition.STARTED)
                         .findFirst());
     }
 

@@ -53,8 +53,9 @@ public final class DeployWait {
     private final Expectation expected;
     private final ProgressPrinter printer;
     private final FailureLogs logs;
-    private final Optional<Duration> timeout;
-    private Deadline deadline;
+    private WaitTimeout timeout;
+    private Deadline sinceStart = Deadline.after(Optional.empty());
+    private boolean startDeferred;
     private boolean timeoutExtended;
     private boolean sawRollout;
     private Deadline stallNotice = Deadline.after(STALL_NOTICE_DELAY);
@@ -69,14 +70,13 @@ public final class DeployWait {
             Awaited awaited,
             Expectation expected,
             ProgressPrinter printer,
-            Optional<Duration> timeout) {
+            WaitTimeout timeout) {
         this.context = context;
         this.client = client;
         this.awaited = awaited;
         this.expected = expected;
         this.printer = printer;
         this.timeout = timeout;
-        this.deadline = Deadline.after(timeout);
         this.logs = new FailureLogs(client);
     }
 
@@ -98,11 +98,13 @@ public final class DeployWait {
 
     private ExitCode await(StackFeed feed) throws ClusterException, InterruptedException {
         while (true) {
-            if (deadline.hasExpired() && !timeoutExtended && isProjectRollingBack()) {
+            timeout.advanceTo(sinceStart.elapsed(), startDeferred);
+            if (timeout.hasExpired() && !timeoutExtended && isProjectRollingBack()) {
                 timeoutExtended = true;
-                deadline = Deadline.after(timeout);
+                timeout = timeout.restarted();
+                sinceStart = Deadline.after(Optional.empty());
             }
-            if (deadline.hasExpired()) {
+            if (timeout.hasExpired()) {
                 Optional<ExitCode> result = awaitFirstStatus(feed);
                 return result.isPresent() ? result.get() : finishTimedOut();
             }
@@ -110,8 +112,8 @@ public final class DeployWait {
                 stallNotice = Deadline.after(Optional.empty());
                 explainWait().forEach(this::printMessage);
             }
-            Optional<StackStatus> status =
-                    feed.next(deadline.atMost(Collections.min(List.of(printer.interval(), RECHECK_INTERVAL))));
+            Optional<StackStatus> status = feed.next(Collections.min(List.of(
+                    printer.interval(), RECHECK_INTERVAL, timeout.remaining().orElse(RECHECK_INTERVAL))));
             Optional<ExitCode> exitCode = status.isPresent() ? onStatus(status.get()) : onSilence();
             if (exitCode.isPresent()) {
                 return exitCode.get();
@@ -121,7 +123,7 @@ public final class DeployWait {
 
     /** Time alone can show that a blocked task stays blocked. */
     private Optional<ExitCode> onSilence() throws InterruptedException {
-        printer.tick(context.clock().instant(), deadline.remainingIfLimited());
+        printer.tick(context.clock().instant(), timeout.remaining());
         return last.isPresent() ? conclude(last.get().after(sinceLastStatus.elapsed())) : Optional.empty();
     }
 
@@ -164,7 +166,7 @@ public final class DeployWait {
             stallNotice = Deadline.after(STALL_NOTICE_DELAY);
         }
         status.services().forEach(service -> service.tasks().forEach(failures::observe));
-        printer.show(awaited.view(status, expected), events, context.clock().instant(), deadline.remainingIfLimited());
+        printer.show(awaited.view(status, expected), events, context.clock().instant(), timeout.remaining());
         for (ProgressEvent event : events) {
             if (event.failedTask().isPresent()
                     && failures.add(event.service(), event.failedTask().get())) {
@@ -185,6 +187,7 @@ public final class DeployWait {
     }
 
     private Optional<ExitCode> conclude(StackStatus status) throws InterruptedException {
+        startDeferred = new RolloutWaits(status, Optional.empty()).defersStart();
         return switch (Verdict.of(status, expected)) {
             case Verdict.InProgress _ -> Optional.empty();
             case Verdict.Converged _ -> Optional.of(finishConverged());
@@ -295,7 +298,7 @@ public final class DeployWait {
         if (expected.changed()
                 || (expected.rollback() && sawRollout)
                 || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)) {
-            printMessage(awaited.convergedMessage(deadline.elapsed()));
+            printMessage(awaited.convergedMessage(sinceStart.elapsed()));
         } else {
             printMessage(Expectation.unchangedMessage(expected.uncheckedServices()));
         }
@@ -350,8 +353,8 @@ public final class DeployWait {
                 last.map(status -> awaited.view(status, expected).waitingFor()).orElse("");
         printRepeatCounts(failures.repeated());
         warnAboutNodes();
-        String reason = "timeout after " + Durations.brief(timeout.orElse(Duration.ZERO)) + ": " + awaited.name()
-                + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);
+        String reason = "timeout after " + Durations.brief(timeout.total().orElse(Duration.ZERO)) + ": "
+                + awaited.name() + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);
         context.printNotice(
                 reason + "; the rollout continues in the cluster. Follow it with: " + awaited.followCommand());
         explainWait().forEach(context::printNotice);

@@ -51,6 +51,13 @@ public final class WaitOptions {
         return timeout == null ? Optional.of(DEFAULT_TIMEOUT) : givenTimeLimit();
     }
 
+    /** A new timeout for one rollout. An explicit {@code --timeout} is never extended. */
+    public WaitTimeout rolloutTimeout() {
+        return timeout == null
+                ? WaitTimeout.excludingDeferredStarts(DEFAULT_TIMEOUT)
+                : WaitTimeout.fixed(givenTimeLimit());
+    }
+
     /** Empty without {@code --timeout}, and for an indefinite wait. */
     public Optional<Duration> givenTimeLimit() {
         return Optional.ofNullable(timeout).filter(limit -> !limit.isZero());

@@ -235,7 +235,9 @@ public final class Agent {
         }
         container.stopping = true;
         var began = world.now;
-        world.after(world.between(100, 3_000), () -> kill(key, container, began));
+        boolean finishesJob = container.live()
+                && spec(key).map(Images::behavior).filter(Images::stopsSlowly).isPresent();
+        world.after(finishesJob ? Images.LONG_JOB : world.between(100, 3_000), () -> kill(key, container, began));
     }
 
     /** Retries until the container exits, or until the real agent's rule lets the task end without that. */

@@ -12,6 +12,8 @@ public final class Images {
     /** Longer than the monitor period of a {@code ServiceFile}. */
     static final Duration LATE_CRASH = Duration.ofSeconds(3);
 
+    static final Duration LONG_JOB = Duration.ofSeconds(90);
+
     static final String FAILS_ON = "fails-on:";
 
     /** Followed by the only node that can get the image. */
@@ -68,6 +70,11 @@ public final class Images {
     /** Whether every container exits successfully, after more than any monitor period of an edited service. */
     static boolean recycles(String image) {
         return image.startsWith("worker");
+    }
+
+    /** Whether a container needs {@link #LONG_JOB} to stop, whatever its grace period. */
+    public static boolean stopsSlowly(String image) {
+        return image.startsWith("good-long-job");
     }
 
     static boolean hangs(String image) {

@@ -163,6 +163,9 @@ public final class ServiceFile {
                 .rollback(rollout(Rollout.OnFailure.PAUSE))
                 .pace(Duration.ZERO, defaultDeadline ? Defaults.PROGRESS_DEADLINE : Duration.ofSeconds(30))
                 .on(stack + "_default");
+        if (Images.stopsSlowly(Images.name(image))) {
+            builder.stopGrace(Duration.ofHours(1));
+        }
         if (externals) {
             builder.on(EXTERNAL_NETWORK).config(file(EXTERNAL_CONFIG));
         }

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.fixtures.NodeBuilder;
@@ -186,5 +187,24 @@ class LeaseTest {
         world.leader.request(new Change.RemoveNode(lost.node()));
         assertThat(untilStartedElsewhere(task))
                 .isBetween(Duration.ofSeconds(22).minus(SILENCE), Duration.ofSeconds(24));
+    }
+
+    @Test
+    void anUpdateOutlastsALeaseThatIsLongerThanItsProgressDeadline() {
+        Duration lease = Duration.ofSeconds(80);
+        TaskKey old = runs(lease);
+        lose(old);
+        world.runUntil(world.now.plusSeconds(10));
+
+        requests.deploy(SpecBuilder.service("db")
+                .image("good:2")
+                .lease(lease)
+                .pace(Duration.ZERO, Duration.ofSeconds(20))
+                .build());
+        requests.deployed();
+        assertThat(untilStartedElsewhere(old)).isGreaterThan(Duration.ofSeconds(40));
+        world.runUntil(world.now.plusSeconds(30));
+
+        assertThat(world.service("db").orElseThrow().progress()).isEqualTo(Progress.SETTLED);
     }
 }

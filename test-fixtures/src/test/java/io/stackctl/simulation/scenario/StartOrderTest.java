@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests {@code depends_on}, which delays only the first start of a service. */
+/** Tests how {@code depends_on} delays the first start of a service. */
 class StartOrderTest {
     private static final Duration LONG = Duration.ofMinutes(3);
     private static final Duration DEADLINE = Duration.ofSeconds(20);
@@ -209,7 +209,25 @@ class StartOrderTest {
     }
 
     @Test
-    void anUpdateDoesNotWaitAgain() {
+    void anUpdateDoesNotWaitForAnUnchangedDependencyThatIsDown() {
+        Rollout pauses = SpecBuilder.rollout(1, Rollout.Order.STOP_FIRST, Rollout.OnFailure.PAUSE);
+        deploy(
+                service("db", "good:1").restart(never()),
+                service("web", "good:1").after("db", Condition.HEALTHY));
+        run(LONG);
+        world.calm = false;
+        world.agents.values().forEach(agent -> agent.crashAll());
+        run(DEADLINE);
+
+        deploy(service("web", "good:2").update(pauses).after("db", Condition.HEALTHY));
+        run(DEADLINE);
+
+        assertThat(tasks("db")).extracting(Task::phase).containsExactly(Phase.FAILED);
+        assertThat(current("web")).extracting(Task::phase).containsExactly(Phase.RUNNING);
+    }
+
+    @Test
+    void anUpdateThatContinuesOnFailureProceedsAfterItsDependencyHasFailed() {
         deploy(service("db", "good:1"), service("web", "good:1").after("db", Condition.HEALTHY));
         run(LONG);
         deploy(service("db", "hanging:2"), service("web", "good:2").after("db", Condition.HEALTHY));

@@ -4,6 +4,9 @@ import static io.stackctl.simulation.scenario.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.StackRevision.OnFailure;
 import io.stackctl.cluster.Task;
@@ -41,6 +44,28 @@ class WriterHandoverTest {
         steps.accepted(new OperatorCommand.Rollback("a", 0));
         assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
         assertThat(running()).containsExactly("a_db");
+    }
+
+    @Test
+    void thePreviousWriterMayTakeLongerToStopThanTheProgressDeadline() {
+        steps.deploy("db good-long-job:1 replicas=1 volume=data");
+
+        assertThat(steps.deploy("postgres good:2 replicas=1 volume=data")).isInstanceOf(Verdict.Converged.class);
+        assertThat(running()).containsExactly("a_postgres");
+    }
+
+    @Test
+    void aMoveOfTheVolumeMayTakeLongerThanTheProgressDeadline() {
+        steps.deploy(DB);
+        LocalVolume volume = steps.world.state.volumes().values().findFirst().orElseThrow();
+        NodeId node = steps.world.tasks().getFirst().node().orElseThrow();
+        var transfer = new LocalVolume.Transfer("slow", Optional.empty(), node, steps.world.now.plusSeconds(90));
+
+        steps.begin("db good:2 replicas=1 volume=data");
+        steps.world.leader.request(new Change.PutVolume(volume.with(Optional.of(transfer))));
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
+        assertThat(steps.world.now).isAfter(transfer.until());
     }
 
     @Test

@@ -112,7 +112,7 @@ final class StackMigration {
                             new AwaitedStack(stack),
                             Expectation.of(deployed),
                             printer,
-                            wait.timeLimit())
+                            wait.rolloutTimeout())
                     .run();
             migrated = code == ExitCode.SUCCESS;
             if (migrated && !stopFirst) {

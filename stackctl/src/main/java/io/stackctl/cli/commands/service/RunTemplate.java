@@ -16,6 +16,7 @@ import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressPrinters;
 import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
+import io.stackctl.cli.wait.WaitTimeout;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.run.RunTemplates;
@@ -237,7 +238,7 @@ final class RunTemplate {
                             new AwaitedStack(stack),
                             Expectation.of(result),
                             printer,
-                            Optional.of(Limits.WAIT_TIMEOUT))
+                            WaitTimeout.fixed(Optional.of(Limits.WAIT_TIMEOUT)))
                     .ignoring(request.settings().skippedServices())
                     .run();
             if (code != ExitCode.SUCCESS) {

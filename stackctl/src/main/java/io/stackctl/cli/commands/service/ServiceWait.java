@@ -36,6 +36,6 @@ final class ServiceWait {
         }
         var awaited = new AwaitedService(changed.id(), changed.name(), verb);
         var printer = options.printer(context, changed.name());
-        return new DeployWait(context, client, awaited, expected, printer, options.timeLimit()).run();
+        return new DeployWait(context, client, awaited, expected, printer, options.rolloutTimeout()).run();
     }
 }

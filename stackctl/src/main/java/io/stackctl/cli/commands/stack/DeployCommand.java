@@ -231,7 +231,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
                 }
                 return ExitCode.SUCCESS;
             }
-            return new DeployWait(context, client, awaited, Expectation.of(deployed), printer, wait.timeLimit())
+            return new DeployWait(context, client, awaited, Expectation.of(deployed), printer, wait.rolloutTimeout())
                     .ignoring(request.settings().skippedServices())
                     .run();
         }

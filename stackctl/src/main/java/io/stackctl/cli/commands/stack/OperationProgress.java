@@ -71,7 +71,8 @@ final class OperationProgress {
             throws ClusterException, InterruptedException {
         for (var target : targets) {
             var printer = wait.printer(context, target.awaited().name());
-            var code = new DeployWait(context, client, target.awaited(), target.expected(), printer, wait.timeLimit())
+            var code = new DeployWait(
+                            context, client, target.awaited(), target.expected(), printer, wait.rolloutTimeout())
                     .run();
             if (code != ExitCode.SUCCESS) {
                 return code.number();

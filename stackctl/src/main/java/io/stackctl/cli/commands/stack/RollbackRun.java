@@ -38,7 +38,7 @@ record RollbackRun(CommandContext context, WaitOptions options, LockOption lockO
                             new AwaitedStack(stack, command),
                             Expectation.of(started).forRollback(),
                             printer,
-                            options.timeLimit())
+                            options.rolloutTimeout())
                     .run();
         }
     }

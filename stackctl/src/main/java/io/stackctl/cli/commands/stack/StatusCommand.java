@@ -179,7 +179,7 @@ public final class StatusCommand implements Callable<Integer> {
                         new AwaitedStack(name),
                         expected,
                         options.printer(context, name),
-                        options.timeLimit())
+                        options.rolloutTimeout())
                 .ignoring(report.deploy().skippedServices())
                 .run();
         if (format.isSpecified()) {

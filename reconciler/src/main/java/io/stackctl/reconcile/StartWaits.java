@@ -1,0 +1,117 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.rollout.ProgressDeadline;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.ServiceSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Recognizes the waits that do not count against a task's progress deadline. Each has a limit of its own, so a rollout
+ * still ends. {@link Starter} and {@link Placer} restart the deadline when the wait is over.
+ */
+final class StartWaits {
+    private final TickDraft draft;
+    private final Service service;
+    private final ServiceSpec spec;
+
+    StartWaits(TickDraft draft, Service service) {
+        this.draft = draft;
+        this.service = service;
+        this.spec = draft.spec(service);
+    }
+
+    boolean suspendsDeadline(Place place, Task task) {
+        return waitsForOldTask(place, task)
+                || waitsForOtherSlots(task)
+                || waitsAsRecorded(task)
+                || new StartOrder(draft).waitsForStartingDependency(service, task);
+    }
+
+    private boolean waitsForOldTask(Place place, Task task) {
+        return ProgressDeadline.behindOldTasks(spec, place, task, draft::spec)
+                .filter(this::isAhead)
+                .isPresent();
+    }
+
+    /** The {@link ReplacementGate} can keep a prepared task's predecessor for as long as other slots make progress. */
+    private boolean waitsForOtherSlots(Task task) {
+        if (task.desired() != Desired.READY
+                || task.phase() != Phase.READY
+                || task.after().isEmpty()
+                || StartOrder.isBlocked(task)) {
+            return false;
+        }
+        List<Task> tasks = draft.state().tasks().of(service.id()).values().toList();
+        Duration longestStop = tasks.stream()
+                .filter(ProgressDeadline::isStopping)
+                .map(this::timeToStop)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        // Restarts are not progress, because they may go on forever.
+        return tasks.stream()
+                .filter(other -> other.attempts().total() == 0 && other.desired() != Desired.READY)
+                .map(other -> other.alive()
+                        ? other.status().runningSince().orElse(other.notBefore())
+                        : other.status().at())
+                .map(progress -> progress.isAfter(task.status().at())
+                        ? progress
+                        : task.status().at())
+                .max(Comparator.naturalOrder())
+                .filter(progress ->
+                        isAhead(progress.plus(longestStop).plus(spec.pace().progressDeadline())))
+                .isPresent();
+    }
+
+    private boolean waitsAsRecorded(Task task) {
+        if (task.waitReason().isEmpty()) {
+            return false;
+        }
+        return switch (task.waitReason().get()) {
+            case WaitReason.LeaseHolder holder -> !holder.unstoppable();
+            case WaitReason.Storage _ -> waitsForStoppingWriter(task);
+            case WaitReason.Volume volume -> volume.inProgress();
+            case WaitReason.Restore restore ->
+                draft.state().volumes().get(restore.volume()).stream()
+                        .flatMap(volume -> volume.restores().stream())
+                        .allMatch(this::isRunning);
+            case WaitReason.NamespaceOwner _ -> NamespaceJoins.ownerMayBecomeJoinable(draft, task);
+            case WaitReason.Dependency _,
+                    WaitReason.RestartDelay _,
+                    WaitReason.Unschedulable _,
+                    WaitReason.Network _,
+                    WaitReason.Untyped _ -> false;
+        };
+    }
+
+    /** Also true if the writer has just ended, because the task then starts later in this tick. */
+    private boolean waitsForStoppingWriter(Task task) {
+        Optional<Task> writer = new Writers(draft).blockingTask(task);
+        return writer.isEmpty()
+                || (ProgressDeadline.isStopping(writer.get())
+                        && isAhead(ProgressDeadline.of(spec, task).plus(timeToStop(writer.get()))));
+    }
+
+    /** A restore that has failed or has no node is retried without limit. */
+    private boolean isRunning(LocalVolume.Restore restore) {
+        return restore.error().isEmpty() && restore.to().isPresent() && !draft.isLost(restore.to());
+    }
+
+    private Duration timeToStop(Task task) {
+        Service owner = draft.state().services().get(task.service()).orElseThrow();
+        return ProgressDeadline.timeToStop(draft.spec(owner), draft.spec(task));
+    }
+
+    private boolean isAhead(Instant time) {
+        return !SlotRolloutStates.hasPassed(draft, service, time);
+    }
+}
