@@ -10,12 +10,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that end a bad release, against a real manager and agent. */
@@ -24,6 +27,8 @@ class IncidentCommandsTest {
 
     /** The fake engine never reports a result for it. */
     private static final String HANGS = "healthcheck: {test: [CMD, check]}";
+
+    private static final String MIGRATES = "x-pre-deploy: migrate";
 
     @TempDir
     private Path directory = Path.of("");
@@ -91,6 +96,54 @@ class IncidentCommandsTest {
         run(0, deploy("app:2", ""));
 
         assertThat(run(0, "status shop")).contains("revision 2,", "app:2", "1/1", "converged");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"app:2, 1", "app:1, 2"})
+    void aDeployQueuesBehindThePreDeployCommandOfACanceledJob(String image, int migrations) throws Exception {
+        run(0, deploy("app:2", MIGRATES) + " --detach");
+        String first = awaitMigration();
+        assertThat(run(7, deploy(image, MIGRATES) + " --lock-wait 0")).contains("locked by", "shop_web-pre-deploy");
+        var queued = inBackground(deploy(image, MIGRATES));
+        awaitStatus("queued: deploy by tester");
+        assertThat(runningMigrations()).containsExactly(first);
+
+        cluster.engine().exit(first, 0);
+        if (migrations > 1) {
+            awaitStatus("revision 3,");
+            cluster.engine().exit(awaitMigration(), 0);
+        }
+
+        assertThat(queued.get(LIMIT.toSeconds(), TimeUnit.SECONDS).code()).isZero();
+        assertThat(run(0, "status shop")).contains("revision " + (1 + migrations) + ",", image);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"abort --detach --lock-wait 0 shop", "rm --lock-wait 0 shop", "service rm shop_web-pre-deploy"})
+    void aQueuedDeployDoesNotBlockTheWaysOutOfAHungPreDeployCommand(String command) throws Exception {
+        run(0, deploy("app:2", MIGRATES) + " --detach");
+        awaitMigration();
+        var queued = inBackground(deploy("app:2", ""));
+        awaitStatus("queued: deploy by tester");
+
+        run(0, command);
+
+        ProcessRun deployed = queued.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(deployed.code()).as("%s", deployed).isZero();
+    }
+
+    private String awaitMigration() {
+        Await.until("a migration runs", LIMIT, () -> !runningMigrations().isEmpty());
+        return runningMigrations().getFirst();
+    }
+
+    private List<String> runningMigrations() {
+        return run(0, "service ps --no-trunc --format {{.ID}},{{.CurrentState}} shop_web-pre-deploy")
+                .lines()
+                .filter(line -> line.contains(",Running"))
+                .map(line -> line.substring(0, line.indexOf(',')))
+                .toList();
     }
 
     private String deploy(String image, String key) throws IOException {

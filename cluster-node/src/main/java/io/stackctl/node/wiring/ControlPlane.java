@@ -13,6 +13,7 @@ import io.stackctl.node.backup.manager.BackupService;
 import io.stackctl.node.control.access.CallAuthorizer;
 import io.stackctl.node.control.api.ControlService;
 import io.stackctl.node.control.api.Diagnosis;
+import io.stackctl.node.control.api.PreDeployHolder;
 import io.stackctl.node.control.api.StackLocks;
 import io.stackctl.node.control.api.UnlockKeyRollout;
 import io.stackctl.node.control.event.EventLog;
@@ -162,7 +163,8 @@ public final class ControlPlane implements AutoCloseable {
         this.backups = new BackupService(
                 self, publisher, loop, new VolumeNodes(publisher, agents, commandBroker), imageDirectory);
         var logs = new TaskLogs(publisher, agents, broker, ids, loop::leaderTerm);
-        var locks = new StackLocks(loop::leaderTerm, InstantSource.system());
+        var locks = new StackLocks(
+                loop::leaderTerm, stack -> PreDeployHolder.of(publisher.state(), stack), InstantSource.system());
         this.certificates =
                 new Certificates(publisher::state, peers::voterIncarnation, InstantSource.system(), credentials);
         this.certificateService = new CertificateService(publisher, loop, leader, certificates, InstantSource.system());

@@ -22,6 +22,7 @@ import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.node.MemoryStore;
 import io.stackctl.node.control.api.ControlService;
 import io.stackctl.node.control.api.Diagnosis;
+import io.stackctl.node.control.api.PreDeployHolder;
 import io.stackctl.node.control.api.StackLocks;
 import io.stackctl.node.control.api.UnlockKeyRollout;
 import io.stackctl.node.control.leader.LeaderAddress;
@@ -118,7 +119,8 @@ public final class ControlPlaneFixture implements AutoCloseable {
         var agents = new AgentService(publisher, loop, broker, commandBroker, leader, peers);
         var logs = new TaskLogs(publisher, agents, broker, ids, loop::leaderTerm);
         var digests = new ImageDigests((_, _) -> Optional.empty());
-        var locks = new StackLocks(loop::leaderTerm, InstantSource.system());
+        var locks = new StackLocks(
+                loop::leaderTerm, stack -> PreDeployHolder.of(publisher.state(), stack), InstantSource.system());
         var certificates = new Certificates(
                 publisher::state,
                 _ -> java.util.Optional.empty(),

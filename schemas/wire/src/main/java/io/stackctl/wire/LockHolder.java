@@ -11,6 +11,9 @@ public record LockHolder(String stack, String holder, String purpose, Instant si
 
     public static final String ROLLBACK = "rollback";
 
+    /** The purpose of a client that queues behind running pre-deploy commands. */
+    public static final String DEPLOY = "deploy";
+
     public static LockHolder fromMessage(LockHolderMessage message) {
         return new LockHolder(
                 message.getStack(), message.getHolder(), message.getPurpose(), Nanos.instant(message.getSince()));

@@ -1,5 +1,7 @@
 package io.stackctl.node.control.api;
 
+import java.time.Duration;
+
 /** Limits for stack locks. */
 public final class StackLockLimits {
     private StackLockLimits() {}
@@ -15,4 +17,7 @@ public final class StackLockLimits {
 
     /** Maximum length of the secret token that identifies the lock holder's writes. */
     public static final int MAX_TOKEN_LENGTH = 64;
+
+    /** How often a queued deploy checks whether the pre-deploy commands before it have ended. */
+    static final Duration PRE_DEPLOY_POLL_INTERVAL = Duration.ofMillis(250);
 }

@@ -21,17 +21,19 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /*
  * Locks are not part of the cluster state. A lock lasts only while the holder's call is open and this manager is the
  * leader, so a crashed client cannot leave one behind and a new leader starts with none. The mutex guards the claims,
  * which are kept in arrival order. A claim is granted when no earlier claim includes any of its stacks. This is fair,
  * and clients that lock several stacks cannot deadlock. Only an abort or a rollback moves to the front, as soon as no
- * other client is preparing a write.
+ * other client is preparing a write. A deploy is also deferred while the stack's pre-deploy commands run. It keeps its
+ * place among the deploys, but holds up no other client, because that client may have come to end those commands.
  */
 /**
  * Tracks which client holds the lock on each stack. A write to a stack is allowed if the stack is unlocked or the write
@@ -59,6 +61,10 @@ public final class StackLocks {
             stacks = Collections.unmodifiableSortedSet(new TreeSet<>(stacks));
         }
 
+        boolean isDeploy() {
+            return stacks.size() == 1 && purpose.equals(LockHolder.DEPLOY);
+        }
+
         boolean isAbortOrRollback() {
             return stacks.size() == 1 && (purpose.equals(LockHolder.ABORT) || purpose.equals(LockHolder.ROLLBACK));
         }
@@ -71,6 +77,7 @@ public final class StackLocks {
     }
 
     private final Supplier<OptionalLong> leadership;
+    private final Function<String, Optional<LockHolder>> preDeploys;
     private final InstantSource clock;
     private final ReentrantLock mutex = new ReentrantLock();
     private final Condition changed = mutex.newCondition();
@@ -80,6 +87,9 @@ public final class StackLocks {
     /** The tokens of the clients that have written, and only wait for their rollout. */
     private final Set<String> awaitingRollout = new HashSet<>();
 
+    /** The pre-deploy command for which each deferred deploy waits, by token. */
+    private Map<String, LockHolder> deferred = Map.of();
+
     private OptionalLong term = OptionalLong.empty();
     private long calls;
 
@@ -87,8 +97,11 @@ public final class StackLocks {
      * Creates an empty lock table.
      *
      * @param leadership the term in which this manager is the leader; locks from other terms are discarded
+     * @param preDeploys finds an unfinished pre-deploy command by the name of its stack
      */
-    public StackLocks(Supplier<OptionalLong> leadership, InstantSource clock) {
+    public StackLocks(
+            Supplier<OptionalLong> leadership, Function<String, Optional<LockHolder>> preDeploys, InstantSource clock) {
+        this.preDeploys = preDeploys;
         this.leadership = leadership;
         this.clock = clock;
     }
@@ -112,7 +125,8 @@ public final class StackLocks {
                         RequestError.Kind.LOCKED, "too many clients are waiting for locks (" + claims.size() + ")"));
             }
             var claim = new Claim(token, ++calls, stacks, holderName, purpose, clock.instant());
-            add(claim);
+            claims.put(token, claim);
+            grantNext();
             return claim;
         } finally {
             mutex.unlock();
@@ -139,6 +153,10 @@ public final class StackLocks {
             if (!claim.equals(claims.get(claim.token()))) {
                 return new ClaimStatus.Released();
             }
+            LockHolder command = deferred.get(claim.token());
+            if (command != null && !preDeploys.apply(command.stack()).equals(Optional.of(command))) {
+                grantNext();
+            }
             return blockingHolder(claim)
                     .<ClaimStatus>map(ClaimStatus.Waiting::new)
                     .orElseGet(ClaimStatus.Granted::new);
@@ -153,7 +171,11 @@ public final class StackLocks {
         mutex.lockInterruptibly();
         try {
             while (remaining > 0 && status(claim).equals(seen)) {
-                remaining = changed.awaitNanos(Math.min(remaining, TimeUnit.MINUTES.toNanos(1)));
+                // The end of a pre-deploy command is not signaled.
+                long interval = deferred.containsKey(claim.token())
+                        ? Math.min(remaining, StackLockLimits.PRE_DEPLOY_POLL_INTERVAL.toNanos())
+                        : remaining;
+                remaining -= interval - changed.awaitNanos(interval);
             }
         } finally {
             mutex.unlock();
@@ -205,11 +227,13 @@ public final class StackLocks {
         mutex.lock();
         try {
             forgetOtherTerms();
-            return claims.values().stream()
+            List<Claim> queued = claims.values().stream()
                     .filter(claim -> claim.stacks().contains(stack))
                     .filter(claim -> !awaitingRollout.contains(claim.token())
                             || blockingHolder(claim).isEmpty())
-                    .map(claim -> holder(stack, claim))
+                    .toList();
+            Optional<LockHolder> command = queued.stream().findFirst().map(first -> deferred.get(first.token()));
+            return Stream.concat(command.stream(), queued.stream().map(claim -> holder(stack, claim)))
                     .toList();
         } finally {
             mutex.unlock();
@@ -240,7 +264,7 @@ public final class StackLocks {
                 throw Replies.refused(
                         RequestError.of(RequestError.Kind.LOCKED, holder.get().toString()));
             }
-            add(temporary);
+            grant(temporary);
             return () -> release(temporary);
         } finally {
             mutex.unlock();
@@ -248,12 +272,16 @@ public final class StackLocks {
     }
 
     /**
-     * Finds the first earlier claim that shares a stack with this claim. A claim that is not queued counts as the last.
+     * Finds the first earlier claim that shares a stack with this claim, or else the command that defers it.
+     * A claim that is not queued counts as the last.
      */
     private Optional<LockHolder> blockingHolder(Claim claim) {
         for (var earlier : claims.values()) {
             if (earlier.token().equals(claim.token())) {
-                return Optional.empty();
+                return Optional.ofNullable(deferred.get(claim.token()));
+            }
+            if (deferred.containsKey(earlier.token())) {
+                continue;
             }
             for (var stack : claim.stacks()) {
                 if (earlier.stacks().contains(stack)) {
@@ -269,12 +297,22 @@ public final class StackLocks {
         return new LockHolder(stack, claim.holderName(), claim.purpose(), since);
     }
 
-    private void add(Claim claim) {
-        claims.put(claim.token(), claim);
-        grantNext();
+    /** Checks each stack once, so that a command that ends meanwhile cannot reorder its deploys. */
+    private Map<String, LockHolder> findDeferred() {
+        var commands = new HashMap<String, Optional<LockHolder>>();
+        var found = new HashMap<String, LockHolder>();
+        for (Claim claim : claims.values()) {
+            boolean queued = !grantedAt.containsKey(claim.token()) && !awaitingRollout.contains(claim.token());
+            if (queued && claim.isDeploy()) {
+                commands.computeIfAbsent(claim.stacks().first(), preDeploys)
+                        .ifPresent(command -> found.put(claim.token(), command));
+            }
+        }
+        return found;
     }
 
     private void grantNext() {
+        deferred = findDeferred();
         for (Claim claim : List.copyOf(claims.values())) {
             if (claim.isAbortOrRollback()
                     && !grantedAt.containsKey(claim.token())
@@ -283,7 +321,7 @@ public final class StackLocks {
                 grant(claim);
             }
         }
-        claims.values().forEach(this::grant);
+        List.copyOf(claims.values()).forEach(this::grant);
         changed.signalAll();
     }
 
@@ -296,6 +334,8 @@ public final class StackLocks {
 
     private void grant(Claim claim) {
         if (!grantedAt.containsKey(claim.token()) && blockingHolder(claim).isEmpty()) {
+            // The holder must stay ahead of the deferred deploys that it has passed.
+            claims.putFirst(claim.token(), claim);
             grantedAt.put(claim.token(), clock.instant());
         }
     }
@@ -314,6 +354,7 @@ public final class StackLocks {
             claims.clear();
             grantedAt.clear();
             awaitingRollout.clear();
+            deferred = Map.of();
             changed.signalAll();
         }
     }

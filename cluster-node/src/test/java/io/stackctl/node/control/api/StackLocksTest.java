@@ -9,6 +9,7 @@ import io.stackctl.wire.LockHolder;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -19,10 +20,43 @@ import org.junit.jupiter.api.Test;
 final class StackLocksTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
+    private static final LockHolder MIGRATION = new LockHolder("demo", "demo_web-pre-deploy", "x-pre-deploy", NOW);
+
     private OptionalLong term = OptionalLong.of(1);
     private Instant now = NOW;
     private final InstantSource clock = () -> now;
-    private final StackLocks locks = new StackLocks(() -> term, clock);
+    private Optional<LockHolder> preDeploy = Optional.empty();
+    private final StackLocks locks = new StackLocks(() -> term, _ -> preDeploy, clock);
+
+    @Test
+    void deploysKeepTheirOrderBehindAPreDeployCommandAndARemovalThatPassedThem() throws StatusException {
+        var canceled = claim("ann", "demo");
+        var second = claim("bob", "demo");
+        preDeploy = Optional.of(MIGRATION);
+        var third = claim("cid", "demo");
+        locks.release(canceled);
+        assertThat(locks.status(second)).isEqualTo(new ClaimStatus.Waiting(MIGRATION));
+
+        var removal = locks.claim("removal", second.stacks(), "dee", "rm");
+        preDeploy = Optional.empty();
+        assertThat(locks.status(second)).isEqualTo(new ClaimStatus.Waiting(new LockHolder("demo", "dee", "rm", NOW)));
+        assertThat(locks.status(removal)).isEqualTo(new ClaimStatus.Granted());
+
+        locks.release(removal);
+        assertThat(locks.status(third)).isEqualTo(waitsFor("bob", "demo"));
+        assertThat(locks.status(second)).isEqualTo(new ClaimStatus.Granted());
+    }
+
+    @Test
+    void aDeployThatReconnectsDoesNotWaitForItsOwnPreDeployCommand() throws StatusException {
+        preDeploy = Optional.of(MIGRATION);
+        var queued = claim("bob", "demo");
+        var owner = claim("ann", "demo");
+        locks.awaitsRollout(owner.token());
+
+        assertThat(locks.status(owner)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(queued)).isEqualTo(waitsFor("ann", "demo"));
+    }
 
     @Test
     void aStackHasOneHolderAndTheOthersComeInTheOrderOfTheirRequests() throws StatusException {

@@ -23,6 +23,7 @@ import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.wire.LockHolder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -219,7 +220,7 @@ final class RunTemplate {
         try (var lock = client.lock(
                 List.of(stack),
                 StackInput.author(context),
-                "deploy",
+                LockHolder.DEPLOY,
                 Limits.LOCK_TIMEOUT,
                 holder -> context.printNotice("waiting: " + holder))) {
             // Another deploy may have held the lock. Its services and its canary must stay as they are.

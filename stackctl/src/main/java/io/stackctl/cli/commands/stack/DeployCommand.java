@@ -33,6 +33,7 @@ import io.stackctl.plan.Subject;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.spec.standby.rules.StandbyConflicts;
+import io.stackctl.wire.LockHolder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -266,7 +267,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
                     context,
                     client,
                     List.of(stack),
-                    "deploy",
+                    LockHolder.DEPLOY,
                     text -> printer.showMessage(text, context.clock().instant()));
         }
     }
