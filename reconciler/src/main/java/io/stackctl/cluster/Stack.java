@@ -18,7 +18,7 @@ public record Stack(StackId id, String name, List<StackRevision> revisions, bool
         return revisions.isEmpty() ? Optional.empty() : Optional.of(revisions.getLast());
     }
 
-    /** The default rollback target: the newest settled revision before the current revision. */
+    /** The newest settled revision before the current revision. */
     public Optional<StackRevision> settledBefore() {
         return revisions.reversed().stream()
                 .skip(1)

@@ -124,11 +124,14 @@ public final class ReleaseUndo {
             return;
         }
         var live = counterpart.get();
-        var wanted = targetSpec(live, key);
+        // An automatic undo must not bring back a spec that an operator rejected with a rollback of the service.
+        SpecKey restored =
+                requested ? key : Rollbacks.rolledBackFrom(state, live, key).orElse(key);
+        var wanted = targetSpec(live, restored);
         if (wanted.equals(state.spec(live)) && !isHeldByRelease(live, key)) {
             planner.keep(live, rollbackCause, requested);
         } else {
-            planner.rollBack(live, key, wanted, ownFailure(live).orElse(rollbackCause), requested);
+            planner.rollBack(live, restored, wanted, ownFailure(live).orElse(rollbackCause), requested);
         }
         // The new revision records the spec of the restored revision, not the running spec, so that manual changes
         // still show as drift.

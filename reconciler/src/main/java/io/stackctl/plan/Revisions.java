@@ -4,9 +4,10 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.history.AcceptedRevisions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Maintains the revision history of a stack. */
 final class Revisions {
@@ -36,25 +37,28 @@ final class Revisions {
     }
 
     /**
-     * Keeps the newest revisions, and always the newest settled revision, which is the target of an automatic rollback.
+     * Keeps the newest revisions, and always the newest settled revision and any rollback that rejected it.
+     * One of those is the target of an automatic rollback.
      */
     private static List<StackRevision> trim(List<StackRevision> revisions, int keep) {
         var settled = revisions.reversed().stream()
                 .filter(revision -> revision.result() == StackRevision.Result.SETTLED)
                 .findFirst();
+        var accepted = AcceptedRevisions.last(revisions);
+        List<StackRevision> targets =
+                Stream.concat(settled.stream(), accepted.stream()).distinct().toList();
         var kept = new ArrayList<>(revisions);
         // While the newest revision waits for pre-deploy commands, also keep its predecessor: the stack returns to it
         // if a command fails.
         int needed = Math.min(revisions.size(), revisions.getLast().awaitsPreDeploy() ? 2 : 1);
-        if (settled.filter(fallback -> dropsServiceOf(fallback, revisions.getLast()))
-                .isPresent()) {
+        if (targets.stream().anyMatch(target -> dropsServiceOf(target, revisions.getLast()))) {
             // Keep all revisions since the last settled one. A rollback needs them to tell whether a missing service
             // was removed because a deploy gave its port to another service, or by an operator.
             int sinceSettled = revisions.size() - 1 - revisions.indexOf(settled.orElseThrow());
-            needed = Math.max(needed, Math.min(sinceSettled, Limits.STACK_REVISIONS_MOST - 1));
+            needed = Math.max(needed, Math.min(sinceSettled, Limits.STACK_REVISIONS_MOST - targets.size()));
         }
         for (var oldest : revisions.subList(0, revisions.size() - needed)) {
-            if (kept.size() > keep && !settled.equals(Optional.of(oldest))) {
+            if (kept.size() > keep && !targets.contains(oldest)) {
                 kept.remove(oldest);
             }
         }

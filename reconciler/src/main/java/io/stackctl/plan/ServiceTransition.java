@@ -10,6 +10,7 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.port.TargetChange;
 import io.stackctl.release.Scaling;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
@@ -114,7 +115,9 @@ record ServiceTransition(
                 .isPresent();
         // Added and revived tasks run what the others run, so there is nothing for a canary to hold back.
         boolean hasOldTasks = replacesTasks || started.moves() || !(live.progress() instanceof Progress.Settled);
-        var updated = (scaledSince ? live.withPrevious(live.version()) : live)
+        // A rollout that only restarts an accepted spec does not make an older one the rollback target again.
+        boolean restartsAcceptedSpec = Rollbacks.direction(live).isPresent() && Rollbacks.hasAcceptedSpec(state, live);
+        var updated = (scaledSince || restartsAcceptedSpec ? live.withPrevious(live.version()) : live)
                 .moved(next, progress, now)
                 .withPorts(ServicePlanner.ports(live, running, wanted))
                 .withCanary(canary(live, wanted, replacesTasks).filter(_ -> hasOldTasks));

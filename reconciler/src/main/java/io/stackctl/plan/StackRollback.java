@@ -11,6 +11,7 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
 import io.stackctl.release.ReleaseState;
+import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.release.run.RunTemplates;
@@ -85,8 +86,7 @@ public final class StackRollback {
         Stack asSeen = stack.withRevisions(stack.revisions().stream()
                 .filter(revision -> revision.number() <= seen.revision())
                 .toList());
-        return begun.or(() -> RunTemplates.beforeRuns(release.cluster(), asSeen)
-                        .settledBefore()
+        return begun.or(() -> AcceptedRevisions.rollbackTarget(RunTemplates.beforeRuns(release.cluster(), asSeen))
                         .map(StackRevision::number))
                 .map(target -> continueTo(planner, release, target));
     }
@@ -119,8 +119,7 @@ public final class StackRollback {
             case UNDO ->
                 lastSettled.map(target -> ReleaseUndo.requested(planner, release, cause(target), keepsUpdates));
             case RESTORE ->
-                RunTemplates.beforeRuns(release.cluster(), release.stack())
-                        .settledBefore()
+                AcceptedRevisions.rollbackTarget(RunTemplates.beforeRuns(release.cluster(), release.stack()))
                         .map(target -> restore(planner, release.stack(), target));
             case BEGIN, SUPERSEDE, JOIN, RESIZE, APPLY, REFUSE ->
                 throw new IllegalStateException("no rollback in state " + release.state());

@@ -35,6 +35,7 @@ final class RolloutMonitor {
                 // Check the cheap conditions first: most deploys set no override, and a stack may have a thousand
                 // services to scan.
                 .filter(release -> (release.revision().onFailure().isPresent()
+                                || release.revision().restores().isPresent()
                                 || release.revision().awaitsPreDeploy())
                         && release.controlsRolloutOf(service))
                 .map(release -> update.with(release.onFailure(draft.spec(service))))

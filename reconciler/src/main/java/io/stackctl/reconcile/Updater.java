@@ -27,7 +27,7 @@ final class Updater implements Stage {
             switch (service.progress()) {
                 case Progress.Rolling rolling -> RolloutStep.run(draft, order, service, rolling);
                 case Progress.Settled _, Progress.RolledBack _ -> updateSkippedSlots(draft, service);
-                case Progress.Paused _ -> {}
+                case Progress.Paused paused -> RollbackRecovery.run(draft, service, paused);
             }
         }
     }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
+import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
@@ -118,6 +119,6 @@ final class WriterRanks {
     }
 
     private Optional<StackRevision> fallbackRevision(Service service) {
-        return service.stack().flatMap(draft.state().stacks()::get).flatMap(Stack::settledBefore);
+        return service.stack().flatMap(draft.state().stacks()::get).flatMap(AcceptedRevisions::rollbackTarget);
     }
 }

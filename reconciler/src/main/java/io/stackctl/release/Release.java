@@ -8,6 +8,7 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -62,9 +63,9 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
         return revision.result() == StackRevision.Result.ROLLING || revision.result() == StackRevision.Result.PAUSED;
     }
 
-    /** The revision that a rollback of the release restores: the last one that settled. */
+    /** The revision that a rollback of the release restores: the last one that settled, or the rollback that rejected it. */
     public Optional<StackRevision> rollbackTarget() {
-        return stack.settledBefore();
+        return AcceptedRevisions.rollbackTarget(stack);
     }
 
     /** The spec that the revision names for the service. */
@@ -111,7 +112,18 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
     public Rollout.OnFailure onFailure(ServiceSpec spec) {
         // While pre-deploy commands run, a failed dependency cancels the release, so the dependency must not roll back
         // on its own.
-        return revision.awaitsPreDeploy() ? Rollout.OnFailure.PAUSE : requestedAction(spec);
+        if (revision.awaitsPreDeploy()) {
+            return Rollout.OnFailure.PAUSE;
+        }
+        Rollout.OnFailure action = requestedAction(spec);
+        return action == Rollout.OnFailure.ROLLBACK && rejectsRollbackTarget() ? Rollout.OnFailure.PAUSE : action;
+    }
+
+    /** Only an operator may undo such a release. */
+    private boolean rejectsRollbackTarget() {
+        return stack.settledBefore()
+                .filter(settled -> AcceptedRevisions.rejects(revision, settled))
+                .isPresent();
     }
 
     private Rollout.OnFailure requestedAction(ServiceSpec spec) {

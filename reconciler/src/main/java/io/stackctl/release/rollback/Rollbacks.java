@@ -8,8 +8,10 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.release.Release;
+import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Recognizes the rollbacks in a stack's history, and the manual updates that a rollback undoes first. */
 public final class Rollbacks {
@@ -23,6 +25,29 @@ public final class Rollbacks {
 
     public static boolean isUnfinished(StackRevision revision) {
         return revision.result() == StackRevision.Result.ROLLING || revision.result() == StackRevision.Result.PAUSED;
+    }
+
+    /** Whether the service has the spec of its stack's {@linkplain AcceptedRevisions#last last accepted} revision. */
+    public static boolean hasAcceptedSpec(ClusterState state, Service service) {
+        return Release.of(state, service)
+                .flatMap(release -> AcceptedRevisions.last(release.stack().revisions()))
+                .filter(accepted -> accepted.services().containsValue(service.spec()))
+                .isPresent();
+    }
+
+    /**
+     * The spec to which the service alone was rolled back from {@code accepted}, before the current release. Every other change
+     * gives a service a higher version.
+     */
+    public static Optional<SpecKey> rolledBackFrom(ClusterState state, Service service, SpecKey accepted) {
+        if (!accepted.service().equals(service.id()) || accepted.equals(service.spec())) {
+            return Optional.empty();
+        }
+        return Stream.concat(Stream.of(service.version()), service.previous().stream())
+                .filter(version -> version.compareTo(accepted.version()) < 0)
+                .map(version -> new SpecKey(service.id(), version))
+                .filter(state.specs()::contains)
+                .findFirst();
     }
 
     /** The converged revision that the current, unfinished one is restoring. */
@@ -41,7 +66,12 @@ public final class Rollbacks {
                 .filter(number -> number < revision.number())
                 .flatMap(number -> revision(stack, number))
                 .filter(Rollbacks::neverSettled);
-        return unsettled.isPresent() ? target(stack, unsettled.get()) : revision.restores();
+        if (unsettled.isEmpty()) {
+            return revision.restores();
+        }
+        // An interrupted rollback stands in for its target once the history has dropped that.
+        return target(stack, unsettled.get())
+                .map(number -> revision(stack, number).orElse(unsettled.get()).number());
     }
 
     private static boolean neverSettled(StackRevision revision) {

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
@@ -42,8 +43,8 @@ public final class RecoveryHints {
         var steps = new ArrayList<String>();
         if (current.result() == StackRevision.Result.PAUSED) {
             steps.add("Try the rollback to revision " + target + " again with: stackctl rollback " + stack.name());
-            stack.settledBefore()
-                    .filter(left -> left.number() != target)
+            AcceptedRevisions.rollbackTarget(stack)
+                    .filter(left -> left.number() != target && left.result() == StackRevision.Result.SETTLED)
                     .ifPresent(left -> steps.add("To give it up and return to revision " + left.number()
                             + ", run: stackctl abort " + stack.name()));
         }

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Stack;
 import io.stackctl.inspect.Fields;
 import io.stackctl.problem.Problem;
+import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import java.time.Instant;
@@ -122,7 +123,8 @@ final class ClusterSnapshot {
                         .put("author", Value.of(revision.author()))
                         .put("message", Value.of(revision.message()))
                         .put("unfinished", Value.of(ServiceFields.isUnfinished(revision))));
-        stack.settledBefore().ifPresent(revision -> fields.put("fallback", Value.of(revision.number())));
+        AcceptedRevisions.rollbackTarget(stack)
+                .ifPresent(revision -> fields.put("fallback", Value.of(revision.number())));
         return fields;
     }
 }

@@ -17,6 +17,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.inspect.Fields;
 import io.stackctl.release.Release;
+import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
@@ -138,7 +139,7 @@ final class ServiceFields {
             return "";
         }
         var unfinishedRevision = stack.flatMap(Stack::current).filter(ServiceFields::isUnfinished);
-        var lastSettledRevision = stack.flatMap(Stack::settledBefore);
+        var lastSettledRevision = stack.flatMap(AcceptedRevisions::rollbackTarget);
         if (unfinishedRevision.isPresent()
                 && lastSettledRevision.isPresent()
                 && !Release.key(unfinishedRevision.get(), service.id())
