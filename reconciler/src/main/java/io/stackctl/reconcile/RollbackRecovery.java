@@ -9,6 +9,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -28,7 +29,7 @@ final class RollbackRecovery {
         int expectedSlots = RolloutOutcome.expectedSlots(draft, service);
         var rollback =
                 new Progress.Rolling(Progress.Direction.BACK, paused.at(), LOG_START, Optional.empty(), expectedSlots);
-        SlotRolloutStates slots = SlotRolloutStates.of(draft, service, rollback);
+        SlotRolloutStates slots = SlotRolloutStates.of(draft, service, rollback, Duration.ZERO);
         int recovered = slots.count(SlotRolloutState.Stage.DONE);
         int skipped = slots.count(SlotRolloutState.Stage.LEFT_OUT);
         if (recovered < Math.max(1, expectedSlots)
