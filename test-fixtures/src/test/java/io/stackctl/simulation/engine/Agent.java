@@ -8,10 +8,12 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.node.agent.task.TaskAbandonment;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.view.NodePicture;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,6 +48,11 @@ public final class Agent {
 
     /** The revision at which DNS and load balancing are stuck. Task assignments are still applied. */
     private Optional<Revision> stalled = Optional.empty();
+
+    /** What DNS and load balancing have applied, if the world {@linkplain World#observePorts observes ports}. */
+    Optional<NodePicture> applied = Optional.empty();
+
+    private final SortedMap<TaskKey, Server> servers = new TreeMap<>();
 
     private boolean resends;
     private boolean adopting;
@@ -82,7 +89,12 @@ public final class Agent {
         }
         view = world.state;
         viewSession = session;
+        if (stalled.isEmpty()) {
+            applied = world.nodeStates.map(states -> states.picture(node));
+        }
         followAll();
+        servers.values().removeIf(Server::hasEnded);
+        servers.values().forEach(Server::check);
         containers.keySet().removeIf(key -> view.tasks().get(key).isEmpty());
         announce();
     }
@@ -178,6 +190,12 @@ public final class Agent {
             invariant.beforeStart(world, node, key);
         }
         become(key, container, Phase.STARTING);
+        if (applied.isPresent()) {
+            var server = new Server(world, this, key, container);
+            servers.put(key, server);
+            server.start(image(key));
+            return;
+        }
         if (Images.hangs(image(key))) {
             if (spec(key).filter(ProjectLifecycle::applies).isPresent()) {
                 world.after(
@@ -200,7 +218,7 @@ public final class Agent {
         });
     }
 
-    private void live(TaskKey key, Container container) {
+    void live(TaskKey key, Container container) {
         if (Images.crashesLate(image(key))) {
             world.after(Images.LATE_CRASH, () -> fail(key, container));
         } else if (Images.crashes(image(key)) || world.chance(world.weather.failures())) {
@@ -222,7 +240,7 @@ public final class Agent {
         }
     }
 
-    private void fail(TaskKey key, Container container) {
+    void fail(TaskKey key, Container container) {
         if (container.live() && !container.stopping && !engine.hides(container)) {
             world.coverage.hit(Fault.TASK_FAILED);
             become(key, container, Phase.FAILED);
@@ -275,7 +293,10 @@ public final class Agent {
     }
 
     private void report(TaskKey key, Phase phase) {
-        send(() -> world.leader.report(node, key, phase));
+        ListeningPorts ports = Optional.ofNullable(containers.get(key))
+                .map(container -> container.reportedPorts)
+                .orElse(ListeningPorts.UNKNOWN);
+        send(() -> world.leader.report(node, key, phase, ports));
     }
 
     /** Sends a message to the leader, subject to simulated loss, delay and duplication. */

@@ -2,8 +2,10 @@ package io.stackctl.simulation.engine;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.spec.Lease;
 import java.util.Optional;
+import java.util.Set;
 
 /** The actual state of a task's container, which may differ from the cluster's view. */
 public final class Container {
@@ -18,9 +20,19 @@ public final class Container {
     /** The node was marked down while the container ran, so the cluster may have started a replacement. */
     public boolean abandoned;
 
+    /** The ports that the program has opened. */
+    Set<Integer> openPorts = Set.of();
+    /** What the agent last observed of them. */
+    ListeningPorts reportedPorts = ListeningPorts.UNKNOWN;
+
     Container(Slot slot, Optional<Lease> lease) {
         this.slot = slot;
         this.lease = lease;
+    }
+
+    /** A program closes its ports as soon as it gets the stop signal. */
+    boolean listensOn(int port) {
+        return live() && !stopping && openPorts.contains(port);
     }
 
     boolean ended() {

@@ -3,6 +3,10 @@ package io.stackctl.simulation.engine;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Derives a container's behavior from the name of its image. */
 public final class Images {
@@ -14,10 +18,18 @@ public final class Images {
 
     static final Duration LONG_JOB = Duration.ofSeconds(90);
 
+    /** Longer than a monitor period, and shorter than the agent's wait for a port. */
+    public static final Duration LATE_LISTEN = Duration.ofSeconds(12);
+
     static final String FAILS_ON = "fails-on:";
 
     /** Followed by the only node that can get the image. */
     private static final String ONLY_ON = "only-on:";
+
+    /** Followed by port numbers, separated by dots. */
+    private static final String LISTENS_ON = "listens-on:";
+
+    private static final Set<Integer> USUAL_PORTS = Set.of(80);
 
     private Images() {}
 
@@ -44,6 +56,30 @@ public final class Images {
     /** Returns the image name without its registry. */
     public static String name(String image) {
         return image.substring(image.indexOf('/') + 1);
+    }
+
+    /** The ports on which the program listens once it has started. */
+    public static Set<Integer> ports(String image) {
+        if (!image.startsWith(LISTENS_ON)) {
+            return USUAL_PORTS;
+        }
+        return Stream.of(image.substring(LISTENS_ON.length()).split("\\.", -1))
+                .map(Integer::valueOf)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Whether the program starts and keeps running on every node. */
+    public static boolean keepsRunning(String image) {
+        return image.startsWith("good") || image.startsWith(LISTENS_ON) || listensLate(image);
+    }
+
+    public static boolean listensLate(String image) {
+        return image.startsWith("listens-late");
+    }
+
+    /** Whether the process is gone before the agent first checks its ports, and before the engine reports the exit. */
+    static boolean exitsAtOnce(String image) {
+        return image.startsWith("exits-at-once");
     }
 
     static boolean rejects(String image) {
@@ -77,7 +113,7 @@ public final class Images {
         return image.startsWith("good-long-job");
     }
 
-    static boolean hangs(String image) {
+    public static boolean hangs(String image) {
         return image.startsWith("hanging");
     }
 

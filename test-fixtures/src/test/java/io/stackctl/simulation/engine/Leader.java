@@ -11,6 +11,8 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.ListeningPorts;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.NodeLag;
 import io.stackctl.reconcile.Observed;
@@ -18,6 +20,7 @@ import io.stackctl.reconcile.Observed.NodeSight;
 import io.stackctl.reconcile.Reconciler;
 import io.stackctl.reconcile.StageTrace;
 import io.stackctl.reconcile.Tick;
+import io.stackctl.rollout.PortReadiness;
 import io.stackctl.simulation.invariant.Violation;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +37,7 @@ public final class Leader {
     /** The most ticks allowed at one instant. More means that the reconciler does not converge. */
     private static final int TICKS = 40;
 
-    private record Report(NodeId node, TaskKey task, Phase phase, String message, Optional<String> error) {}
+    private record Report(NodeId node, TaskKey task, Phase phase, TaskActivity activity, Optional<String> error) {}
 
     /** Whether invariants see each change of a task. */
     boolean traced = true;
@@ -82,8 +85,17 @@ public final class Leader {
     }
 
     public void report(NodeId node, TaskKey task, Phase phase, String message, Optional<String> error) {
-        reports.add(new Report(node, task, phase, message, error));
-        recordContact(node);
+        receive(new Report(node, task, phase, TaskActivity.untyped(message), error));
+    }
+
+    void report(NodeId node, TaskKey task, Phase phase, ListeningPorts ports) {
+        var activity = TaskActivity.untyped(phase.name().toLowerCase(Locale.ROOT));
+        receive(new Report(node, task, phase, activity.with(ports), Optional.empty()));
+    }
+
+    private void receive(Report report) {
+        reports.add(report);
+        recordContact(report.node());
         update = true;
     }
 
@@ -216,18 +228,19 @@ public final class Leader {
 
     private Optional<Task> received(ClusterState draft, Report report) {
         var status = new Status(
-                report.phase(),
-                world.now,
-                report.message(),
-                report.error(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of());
+                        report.phase(),
+                        world.now,
+                        report.activity().text(),
+                        report.error(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of())
+                .withPhase(report.phase(), world.now, report.activity());
         return draft.tasks()
                 .get(report.task())
                 .filter(task -> task.node().equals(Optional.of(report.node())))
-                .flatMap(task -> task.applyStatusReport(status));
+                .flatMap(task -> task.applyStatusReport(PortReadiness.judge(draft, task, status)));
     }
 
     private void wake(Instant when) {

@@ -19,6 +19,7 @@ import io.stackctl.simulation.invariant.Invariant;
 import io.stackctl.simulation.invariant.Invariants;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.view.Pictures;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,6 +72,9 @@ public final class World {
     private final List<Task> tasks = new ArrayList<>();
     private ClusterState listed = ClusterState.EMPTY;
     private int scheduled;
+    /** Present once ports are observed. */
+    Optional<Pictures> nodeStates = Optional.empty();
+
     private final Optional<PlantedBug> bug;
 
     public World(long seed, Coverage coverage, Optional<PlantedBug> bug) {
@@ -98,6 +102,14 @@ public final class World {
         this.invariants = invariants;
         leader = new Leader(this, bug, traced, Limits.TASKS_PER_TICK);
         leader.traced = traced;
+    }
+
+    /**
+     * From now on, programs listen on {@linkplain Images#ports ports}, agents check and report them, and a
+     * {@link Client} can send requests. This is optional, because computing the desired node states is slow.
+     */
+    public void observePorts() {
+        nodeStates = Optional.of(Pictures.of(state));
     }
 
     /** Lets the leader process pending requests, then advances the time. */
@@ -159,6 +171,7 @@ public final class World {
         }
         history = history * 31 + changes.hashCode();
         state = next;
+        nodeStates = nodeStates.map(before -> before.next(next, changes));
         invariants.forEach(invariant -> invariant.committed(this, changes));
         for (var agent : List.copyOf(agents.values())) {
             agent.offer(next);
