@@ -6,7 +6,10 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.TransitPort;
 import io.stackctl.spec.PortSpec;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -47,8 +50,11 @@ final class TransitPorts {
                 existing.apply(port).ifPresentOrElse(kept::add, () -> missing.add(port));
             }
         }
+        var released = new LinkedHashSet<>(missing.isEmpty() ? List.of() : service.transit());
+        kept.forEach(released::remove);
         for (var port : missing) {
-            reserveNumber()
+            takeOver(released, port)
+                    .or(this::reserveNumber)
                     .ifPresentOrElse(
                             number -> kept.add(new TransitPort(
                                     number, port.published().orElseThrow(), port.protocol(), port.hostAddress())),
@@ -57,6 +63,18 @@ final class TransitPorts {
         if (!kept.equals(service.transit())) {
             draft.put(new Change.PutService(service.withTransit(kept)));
         }
+    }
+
+    /**
+     * A port keeps its number when only its host address changes. Nodes apply the change at different times, and would
+     * refuse each other's connections while their numbers differ.
+     */
+    private static Optional<Integer> takeOver(Set<TransitPort> released, PortSpec port) {
+        Optional<TransitPort> previous = released.stream()
+                .filter(old -> old.published() == port.published().orElseThrow() && old.protocol() == port.protocol())
+                .findFirst();
+        previous.ifPresent(released::remove);
+        return previous.map(TransitPort::number);
     }
 
     private static SortedSet<Integer> taken(ClusterState state) {
