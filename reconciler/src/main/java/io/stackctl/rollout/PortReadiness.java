@@ -49,7 +49,8 @@ public final class PortReadiness {
         }
         return predecessor(state, state.tasks().of(service.id()).values(), task)
                 .or(() -> servingPeers(state, service)
-                        .filter(peer -> !own.keepsTasksOf(state.spec(peer.spec())))
+                        .filter(peer ->
+                                state.spec(service).keepsTasksOf(own) && !own.keepsTasksOf(state.spec(peer.spec())))
                         .findFirst())
                 .flatMap(previous -> lostPort(state, service, previous, closed));
     }
@@ -130,11 +131,12 @@ public final class PortReadiness {
                         other.occupiesSlot() || !state.spec(task.spec()).keepsTasksOf(state.spec(other.spec())));
     }
 
-    /** The tasks that stand in for the predecessor in a slot that an edit has added. */
+    /** The tasks that stand in for the predecessor in a slot that an edit has added, or whose replacement has crashed. */
     private static Stream<Task> servingPeers(ClusterState state, Service service) {
         boolean edited = service.progress() instanceof Progress.Rolling rolling
                 && (service.previous().isPresent() || rolling.direction() == Progress.Direction.BACK);
-        return edited
+        boolean unfinished = edited || service.progress() instanceof Progress.Paused;
+        return unfinished
                 ? state.tasks().of(service.id()).values().filter(task -> task.serving() instanceof Serving.In)
                 : Stream.empty();
     }
