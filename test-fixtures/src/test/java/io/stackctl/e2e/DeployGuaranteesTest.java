@@ -106,6 +106,29 @@ class DeployGuaranteesTest {
         deployed("deaf", file.formatted(TestImages.BOX, "127.0.0.1:8080", "", "1m"), "");
     }
 
+    @Test
+    void aMistypedTargetPortIsRolledBackWithoutARestart() throws Exception {
+        String file = """
+            services:
+              web:
+                image: %s
+                init: true
+                command: httpd -f -p 8080
+                ports: [{target: %d}]
+                x-drain: 0s
+                deploy:
+                  update_config: {failure_action: rollback, monitor: 1s}
+            """;
+        deployed("typo", file.formatted(TestImages.BOX, 8080), "");
+        var before = containers("typo");
+
+        var ended = deploy("typo", file.formatted(TestImages.BOX, 8008), "");
+
+        assertThat(ended.code()).as(ended.all()).isEqualTo(3);
+        assertThat(ended.errors()).contains("not on the new target port 8008");
+        assertThat(containers("typo")).isEqualTo(before);
+    }
+
     private static String fiveServices(String image, String probe) {
         var services = new StringBuilder("services:\n");
         for (int i = 1; i <= 5; i++) {

@@ -1,0 +1,207 @@
+package io.stackctl.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.node.control.request.NetworkRequests;
+import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.engine.Images;
+import io.stackctl.simulation.engine.World;
+import io.stackctl.simulation.invariant.DesiredStateConsistent;
+import io.stackctl.simulation.invariant.Invariant;
+import io.stackctl.simulation.operator.Handlers;
+import io.stackctl.simulation.operator.OperatorScenario;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.NetworkSpec;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.PortSpec.Protocol;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.Rollout.OnFailure;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.copy.ServiceSpecCopy;
+import io.stackctl.view.Frontend;
+import io.stackctl.view.Pictures;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which tasks and container ports get traffic while a service's program or its ports change. */
+class TargetPortsTest {
+    private static final String OLD = "listens-on:80";
+    private static final String NEW = "listens-on:90";
+    private static final Duration ROLLOUT_TIME = Duration.ofMinutes(3);
+
+    /** Every route that has existed since the last edit. */
+    private final Set<String> routes = new TreeSet<>();
+
+    private final World world =
+            new World(1, new Coverage(), List.of(new DesiredStateConsistent(), new RouteRecorder()), false);
+    private final Handlers handlers = new Handlers(world);
+    private OnFailure onFailure = OnFailure.PAUSE;
+
+    TargetPortsTest() {
+        world.calm = true;
+        OperatorScenario.formCluster(world, 2);
+        world.observePorts();
+        var network =
+                new NetworkSpec("back", "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of());
+        assertThat(handlers.query(new NetworkRequests.Create(handlers.id(), network)))
+                .isPresent();
+        world.settle(Duration.ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TCP", "UDP"})
+    void eachVersionGetsItsOwnTargetAlsoAfterACorrectionInPlace(Protocol protocol) {
+        apply(OLD, port(8080, 81, protocol));
+        List<TaskKey> tasks = serving();
+        assertThat(apply(OLD, port(8080, 80, protocol))).isEqualTo(Progress.SETTLED);
+        assertThat(serving()).isEqualTo(tasks);
+
+        assertThat(apply(NEW, port(8080, 90, protocol))).isEqualTo(Progress.SETTLED);
+        assertThat(routes).containsExactly("8080:80 " + OLD, "8080:90 " + NEW);
+    }
+
+    @Test
+    void theOldTasksOfAPausedUpdateKeepTheirTarget() {
+        apply(OLD, tcp(8080, 80));
+        assertThat(apply("exits-at-once:1", tcp(8080, 90))).isInstanceOf(Progress.Paused.class);
+        assertThat(routes).containsExactly("8080:80 " + OLD);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWrongTargetFailsSoonAndGetsNoTraffic(OnFailure action) {
+        onFailure = action;
+        apply(OLD, tcp(8080, 80));
+        List<TaskKey> tasks = serving();
+        begin(OLD, tcp(8080, 81));
+        world.settle(Duration.ofSeconds(4));
+
+        assertThat(service().progress())
+                .isInstanceOf(action == OnFailure.ROLLBACK ? Progress.RolledBack.class : Progress.Paused.class)
+                .asString()
+                .contains("not on the new target port 81");
+        assertThat(routes).containsExactly("8080:80 " + OLD);
+        assertThat(apply(OLD, tcp(8080, 80))).isEqualTo(Progress.SETTLED);
+        assertThat(serving()).isEqualTo(tasks);
+    }
+
+    @Test
+    void swappedNumbersDoNotConverge() {
+        apply(OLD, tcp(8080, 80));
+        assertThat(apply(OLD, tcp(80, 8080))).isInstanceOf(Progress.Paused.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {90, 40_000})
+    void anotherTargetThatIsOpenTakesOver(int target) {
+        String image = OLD + "." + target;
+        apply(image, tcp(8080, 80));
+        assertThat(apply(image, tcp(8080, target))).isEqualTo(Progress.SETTLED);
+        assertThat(currentRoutes()).containsExactly("8080:" + target + " " + image);
+    }
+
+    @Test
+    void aClosedTargetCanBePublishedAfterRemovingThePort() {
+        apply(OLD, tcp(8080, 80));
+        apply(OLD, tcp(8080, 81));
+        assertThat(apply(OLD)).isEqualTo(Progress.SETTLED);
+        assertThat(apply(OLD, tcp(8080, 81))).isEqualTo(Progress.SETTLED);
+        assertThat(routes).containsExactly("8080:81 " + OLD);
+    }
+
+    @Test
+    void anUnpublishedReplacementThatExitsAtOnceStopsNothing() {
+        apply(OLD);
+        List<TaskKey> tasks = serving();
+        assertThat(apply("exits-at-once:1")).isInstanceOf(Progress.Paused.class);
+        assertThat(serving()).isEqualTo(tasks);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"listens-late:1", "listens-on:40000"})
+    void anUnpublishedReplacementWaitsForAPortButNotForever(String image) {
+        apply(OLD);
+        List<TaskKey> tasks = serving();
+        begin(image);
+        world.settle(Duration.ofSeconds(11));
+        assertThat(serving()).isEqualTo(tasks);
+
+        world.settle(ROLLOUT_TIME);
+        assertThat(service().progress()).isEqualTo(Progress.SETTLED);
+        assertThat(serving()).hasSize(2).doesNotContainAnyElementsOf(tasks);
+    }
+
+    private Progress apply(String image, PortSpec... ports) {
+        begin(image, ports);
+        world.settle(ROLLOUT_TIME);
+        return service().progress();
+    }
+
+    private void begin(String image, PortSpec... ports) {
+        ServiceSpec unpublished = SpecBuilder.service("web")
+                .image(image)
+                .replicas(2)
+                .on("back")
+                .update(SpecBuilder.rollout(1, Rollout.Order.START_FIRST, onFailure))
+                .pace(Duration.ZERO, Duration.ofMinutes(2))
+                .build();
+        ServiceSpec spec = ServiceSpecCopy.of(unpublished).ports(List.of(ports)).build();
+        Optional<?> reply = world.service("web").isPresent()
+                ? handlers.query(handlers.update(service(), spec, false))
+                : handlers.query(handlers.create(spec, false));
+        assertThat(reply).as(handlers.refusal()).isPresent();
+        routes.clear();
+    }
+
+    private static PortSpec tcp(int published, int target) {
+        return port(published, target, Protocol.TCP);
+    }
+
+    private static PortSpec port(int published, int target, Protocol protocol) {
+        return new PortSpec(target, Optional.of(published), protocol, PortSpec.PublishMode.INGRESS, Optional.empty());
+    }
+
+    private Service service() {
+        return world.service("web").orElseThrow();
+    }
+
+    private List<TaskKey> serving() {
+        return world.tasks().stream()
+                .filter(task -> task.serving() instanceof Serving.In)
+                .map(Task::key)
+                .toList();
+    }
+
+    private Set<String> currentRoutes() {
+        var found = new TreeSet<String>();
+        for (Frontend frontend : Pictures.of(world.state).common().frontends()) {
+            for (Frontend.Backend backend : frontend.backends()) {
+                Task task = world.state.tasks().get(backend.task()).orElseThrow();
+                found.add(
+                        frontend.port() + ":" + backend.port() + " " + Images.behavior(world.state.spec(task.spec())));
+            }
+        }
+        return found;
+    }
+
+    private final class RouteRecorder implements Invariant {
+        @Override
+        public void committed(World changed, List<Change> changes) {
+            routes.addAll(currentRoutes());
+        }
+    }
+}
