@@ -2,11 +2,14 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.schedule.Capacity;
+import io.stackctl.spec.Mode;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.volume.VolumeScheduler;
+import java.util.List;
 import java.util.Optional;
 
 /** Refuses services whose tasks no known node could run, even if the node were up and empty. */
@@ -76,6 +79,11 @@ final class PlacementCheck {
 
     private static void check(PlanDraft draft, ClusterState after, PlannedService planned) {
         var spec = planned.after().spec();
+        // As in Docker, a constraint on a single service is a way to stop it.
+        if (draft.stack().isPresent() && stopsOnEveryNode(draft.state(), planned)) {
+            requireCapacity(new Capacity(0, Capacity.rejections(after, spec)), 1, planned.after(), draft, after, "");
+            return;
+        }
         int wanted = TaskCounts.wanted(after, planned.spec());
         var capacity = planned.spec().mode().onEachNode()
                 ? Capacity.onEach(
@@ -84,6 +92,22 @@ final class PlacementCheck {
                         TaskCounts.nodes(after, planned.spec()).map(Node::id).toList())
                 : Capacity.anywhere(after, spec, wanted);
         requireCapacity(capacity, wanted, planned.after(), draft, after, "");
+    }
+
+    /** Whether a running service becomes or stays global, and no node would keep or start a task of it. */
+    private static boolean stopsOnEveryNode(ClusterState state, PlannedService planned) {
+        if (!(planned.spec().mode() instanceof Mode.Global) || planned.after().stopped()) {
+            return false;
+        }
+        List<NodeId> inUse = planned.before().stream()
+                .flatMap(live -> TaskCounts.live(state, live))
+                .flatMap(task -> task.node().flatMap(state.nodes()::get).stream())
+                .filter(Node::keepsTasks)
+                .map(Node::id)
+                .toList();
+        return !inUse.isEmpty()
+                && TaskCounts.nodes(state, planned.spec())
+                        .noneMatch(node -> node.takesNewTasks() || inUse.contains(node.id()));
     }
 
     private static void requireCapacity(

@@ -14,7 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Warns about placement settings that do not move running tasks. */
+/** Warns about placement settings that do not move running tasks, or that leave a global service without any. */
 final class PlacementWarnings {
     private PlacementWarnings() {}
 
@@ -25,8 +25,18 @@ final class PlacementWarnings {
                 exceededLimit(after, service).ifPresent(warnings::add);
                 changedPreferences(after, service).ifPresent(warnings::add);
             }
+            if (service.spec().mode() instanceof Mode.Global && matchesNoNode(after, service)) {
+                warnings.add("service " + service.spec().name()
+                        + " runs no task, because no node matches its placement constraints");
+            }
         }
         return warnings;
+    }
+
+    private static boolean matchesNoNode(ClusterState after, PlannedService service) {
+        Placement placement = service.spec().placement();
+        return !placement.constraints().isEmpty()
+                && after.nodes().values().noneMatch(Constraints.all(placement.constraints()));
     }
 
     private static Optional<String> exceededLimit(ClusterState after, PlannedService service) {
