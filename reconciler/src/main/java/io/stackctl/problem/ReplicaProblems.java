@@ -90,7 +90,7 @@ final class ReplicaProblems {
     }
 
     private void checkSlots() {
-        Slots slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
+        Slots slots = Slots.current(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
         wanted = slots.wanted();
         for (Place place : slots.kept()) {
             if (place.slot() instanceof Slot.OnNode(var node) && isDown(node)) {

@@ -1,5 +1,6 @@
 package io.stackctl.reconcile;
 
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
@@ -36,8 +37,12 @@ final class ReplacementGate {
     private Optional<Permits> permits = Optional.empty();
     private Optional<ReplacementBudget> moves = Optional.empty();
 
-    /** {@code slots} is what the parallelism leaves, and {@code servingSlots} what the failures allow. */
-    private record Permits(int slots, int servingSlots) {}
+    /**
+     * @param slots what the parallelism leaves
+     * @param brokenSlots what the parallelism leaves for the slots that serve nothing
+     * @param servingSlots what the failures allow
+     */
+    private record Permits(int slots, int brokenSlots, int servingSlots) {}
 
     ReplacementGate(TickDraft draft, Service service) {
         this.draft = draft;
@@ -79,8 +84,9 @@ final class ReplacementGate {
                                 .filter(place -> isUpdating(place) && !Replacement.isOnDrainedNode(draft, place))
                                 .count()
                         >= MAX_UNPLACED_UPDATES;
-        return (int) Math.min(
+        long limit = Math.min(
                 permits().slots(), unavailable + (fitsNowhere ? 0 : permits().servingSlots()));
+        return (int) Math.max(limit, Math.min(unavailable, permits().brokenSlots()));
     }
 
     /** Whether a replacement that was admitted may still take over. A rollout withdraws its own if they may not. */
@@ -158,17 +164,17 @@ final class ReplacementGate {
     }
 
     /**
-     * The slots of a global service that keep serving on nodes that its constraints now exclude, until its tasks work on
-     * the others. A drained node's task is not replaced, so it is not kept.
+     * The surplus slots that keep serving for now. Those of a global service stay on nodes that its constraints now
+     * exclude, until its tasks work on the others. A drained node's task is not replaced, so it is not kept.
      */
     List<Place> retainedSlots(Slots slots) {
-        if (!(draft.spec(service).mode() instanceof Mode.Global)) {
-            return List.of();
-        }
         List<Place> leaving =
                 slots.surplus().stream().filter(this::servesOnUndrainedNode).toList();
-        if (leaving.isEmpty()) {
-            return leaving;
+        if (leaving.isEmpty() || draft.spec(service).mode().job()) {
+            return List.of();
+        }
+        if (draft.spec(service).mode() instanceof Mode.Replicated) {
+            return new SurplusReplicas(draft, service, slots, policy()).retained(leaving);
         }
         ReplacementBudget others = budgetOf(slots.kept());
         int failing = others.count(State.FAILING);
@@ -213,14 +219,30 @@ final class ReplacementGate {
             var slots = SlotRolloutStates.of(draft, service, rolling);
             return ofRollout(slots, updatable(draft, service, slots.budget(draft, service, rolling)));
         }
-        return new Permits(
-                moves().freeSlots(task -> SlotRolloutStates.serves(draft, service, task)), moves().movable());
+        int free = moves().freeSlots(task -> SlotRolloutStates.serves(draft, service, task));
+        return new Permits(free, free, moves().movable());
     }
 
     private Permits ofRollout(SlotRolloutStates slots, Updatable budget) {
-        long inProgress =
-                slots.all().stream().filter(SlotRolloutState::usesParallelism).count();
-        return new Permits(ReplacementBudget.freeSlots(policy(), inProgress), budget.servingSlots());
+        List<Place> inProgress = slots.all().stream()
+                .filter(SlotRolloutState::usesParallelism)
+                .map(SlotRolloutState::place)
+                .toList();
+        // A broken slot that waited for the added replicas would keep restarting the version that is being undone.
+        long replacing =
+                inProgress.stream().filter(place -> !isAddedByRollback(place)).count();
+        return new Permits(
+                ReplacementBudget.freeSlots(policy(), inProgress.size()),
+                ReplacementBudget.freeSlots(policy(), replacing),
+                budget.servingSlots());
+    }
+
+    /** The slot's only other tasks can be those that a scale-down removed. */
+    private boolean isAddedByRollback(Place place) {
+        return service.progress() instanceof Progress.Rolling rolling
+                && rolling.direction() == Progress.Direction.BACK
+                && place.tasks().stream()
+                        .allMatch(task -> task.equals(place.newest()) || task.desired() == Desired.REMOVE);
     }
 
     private ReplacementBudget moves() {

@@ -27,7 +27,7 @@ final class Replicator implements Stage {
             if (spec.mode().job() && spec.schedule().isEmpty()) {
                 Jobs.removePreviousRun(draft, service);
             }
-            var slots = Slots.of(
+            var slots = Slots.current(
                     service,
                     spec,
                     draft.slotIndex(service).places(),

@@ -36,7 +36,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     static SlotRolloutStates of(TickDraft draft, Service service, Progress.Rolling rolling, Duration delay) {
         var all = new ArrayList<SlotRolloutState>();
         var broken = new BrokenSlots(draft, service);
-        for (var place : draft.slotIndex(service).places()) {
+        for (var place : SurplusReplicas.otherSlots(draft, service)) {
             if (place.inUse() && !Replacement.isOnExcludedNode(draft, service, place)) {
                 all.add(of(draft, service, rolling, delay, broken, place));
             }

@@ -37,7 +37,7 @@ public sealed interface ServiceVerdict {
         List<Node> down = nodes.stream()
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .toList();
-        Slots slots = Slots.of(service, spec, Place.all(tasks), nodes);
+        Slots slots = Slots.current(service, spec, Place.all(tasks), nodes);
         ServiceVerdict worst = slots.missing().isEmpty() ? new Idle() : new Starting();
         boolean allDown = slots.kept().stream().allMatch(place -> isOnDownNode(currentTask(place), down));
         for (Place place : slots.kept()) {

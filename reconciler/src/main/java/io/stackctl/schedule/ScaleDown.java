@@ -2,6 +2,7 @@ package io.stackctl.schedule;
 
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,6 +42,18 @@ public final class ScaleDown {
                         .thenComparing(place ->
                                 runningTask(place).orElse(place.newest()).creationOrder()))
                 .toList();
+    }
+
+    /** Moves the slots that got a task since the service's last change to the front, and otherwise keeps the order. */
+    static List<Place> replacedFirst(Service service, List<Place> places) {
+        return places.stream()
+                .sorted(Comparator.comparing(place -> !isReplaced(service, place)))
+                .toList();
+    }
+
+    private static boolean isReplaced(Service service, Place place) {
+        Task newest = place.newest();
+        return newest.version().equals(service.version()) && !newest.createdAt().isBefore(service.updatedAt());
     }
 
     private static boolean hasRunningTask(Place place) {

@@ -69,6 +69,27 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
     }
 
     /**
+     * For the service's own spec. Surplus slots can outlast the start of an update, which must then keep the slots that it
+     * has begun to replace, although nothing may be running in them.
+     */
+    public static Slots current(Service service, ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
+        if (!isUpdating(service) || !(spec.mode() instanceof Mode.Replicated(int replicas))) {
+            return of(service, spec, places, nodes);
+        }
+        return replicated(spec, places, replicas, used -> {
+            List<Place> order =
+                    isRollingBack(service) ? ScaleDown.longestRunningFirst(used) : ScaleDown.keepFirst(used);
+            return ScaleDown.replacedFirst(service, order);
+        });
+    }
+
+    /** Whether a running service has an unfinished update or rollback. */
+    public static boolean isUpdating(Service service) {
+        return !service.stopped()
+                && (service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused);
+    }
+
+    /**
      * For a scheduled service, each run has its own slot and no slot is needed in advance. Keeps all active runs and
      * the newest finished runs.
      */

@@ -40,7 +40,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPredecessor
     }
 
     static Slots slots(StackStatus status, ServiceState service) {
-        return Slots.of(service.service(), service.spec(), Place.all(service.tasks()), status.nodes());
+        return Slots.current(service.service(), service.spec(), Place.all(service.tasks()), status.nodes());
     }
 
     static List<SlotView> of(StackStatus status, ServiceState service, Slots slots) {

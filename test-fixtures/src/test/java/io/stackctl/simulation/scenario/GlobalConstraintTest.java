@@ -67,7 +67,8 @@ class GlobalConstraintTest {
 
     private static DeployRequest.Builder proxy(String constraint, Reading reading) {
         String file =
-                "services: {proxy: {image: good, restart: always, deploy: {mode: global, placement: {constraints: [%s]}}}}";
-        return new ComposeDirectory(Path.of("/srv/demo"), file.formatted(constraint)).request("demo", reading);
+                "services: {proxy: {image: good, restart: always, deploy: {mode: global, placement: {constraints: [%s]}}}}"
+                        .formatted(constraint);
+        return new ComposeDirectory(Path.of("/srv/demo"), file).request("demo", reading);
     }
 }
