@@ -10,6 +10,8 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.plan.PlanContext;
+import io.stackctl.plan.ServicePlans;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
@@ -21,6 +23,7 @@ import io.stackctl.spec.Rollout;
 import io.stackctl.spec.Rollout.OnFailure;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -96,6 +99,46 @@ class ScaleDownUpdateTest {
         apply(web("slow:1", 5, 1, OnFailure.ROLLBACK));
         assertThat(apply(web("broken:1", 2, 1, OnFailure.ROLLBACK))).isInstanceOf(Progress.RolledBack.class);
         assertThat(failedTasks).hasSize(1);
+    }
+
+    @Test
+    void aRollbackToFewerReplicasStaysAvailable() {
+        apply(web("good:1", 1, 1, OnFailure.PAUSE));
+        apply(web("good:2", 3, 1, OnFailure.PAUSE));
+        var rollback = (ServicePlans.Outcome.Accepted) ServicePlans.rollback(world.state, service(), context());
+        commit(rollback.changes());
+
+        assertThat(fewestServing).isPositive();
+        assertThat(servingImages()).containsExactly("good:1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,good:1", "2,good:2"})
+    void aCanaryStaysAvailableAndEndsWithoutSurplus(int canary, String otherImage) {
+        apply(web("good:1", 5, 2, OnFailure.PAUSE));
+        var update = (ServicePlans.Outcome.Accepted) ServicePlans.update(
+                world.state,
+                service(),
+                service().version(),
+                web("good:2", 2, 2, OnFailure.PAUSE).build(),
+                false,
+                context());
+        var changes = new ArrayList<>(update.changes());
+        changes.add(new Change.PutService(update.service().withCanary(Optional.of(canary))));
+        commit(changes);
+
+        assertThat(fewestServing).isPositive();
+        assertThat(servingImages()).containsExactlyInAnyOrder("good:2", otherImage);
+    }
+
+    private PlanContext context() {
+        return new PlanContext(world.now, world.leader::newId, "", "", Optional.empty());
+    }
+
+    private void commit(List<Change> changes) {
+        fewestServing = Integer.MAX_VALUE;
+        world.leader.request(changes.toArray(Change[]::new));
+        world.settle(Duration.ofSeconds(90));
     }
 
     private static SpecBuilder web(String image, int replicas, int parallelism, OnFailure onFailure) {
