@@ -10,6 +10,7 @@ import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.schedule.Group;
 import io.stackctl.schedule.NodeLoads;
+import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Placements;
 import io.stackctl.schedule.Scheduler;
 import io.stackctl.spec.Rollout;
@@ -73,6 +74,13 @@ final class Previews {
         var loads = NodeLoads.of(after, draft.context().now());
         var groups = new ArrayList<Group>();
         var withVolumes = new ArrayList<PlannedService>();
+        for (var planned : draft.planned) {
+            if (planned.changesVersion()) {
+                loads.discountDeparting(
+                        planned.after(),
+                        Place.all(after.tasks().of(planned.after().id())));
+            }
+        }
         for (var planned : draft.planned) {
             if (planned.changesVersion()
                     && (VolumeMount.any(planned.spec()) || Colocation.hasPeers(planned.spec()))

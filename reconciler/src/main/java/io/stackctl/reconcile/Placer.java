@@ -5,6 +5,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Assigns tasks to nodes, and records the reason on each task that cannot be scheduled. */
@@ -39,6 +41,10 @@ final class Placer implements Stage {
             Task task,
             List<Task> predecessors,
             Optional<Task> overlapping) {
+        List<Task> replaced() {
+            return overlapping.map(List::of).orElse(predecessors);
+        }
+
         /** Whether this replacement has given up its share of the parallelism, because it found no node. */
         boolean gaveWay() {
             return SlotAvailability.lacksNode(task) && place.occupants().size() > 1;
@@ -55,6 +61,9 @@ final class Placer implements Stage {
             return;
         }
         var loads = NodeLoads.of(draft.state(), draft.now());
+        var services = new TreeMap<ServiceId, Service>();
+        candidates.forEach(candidate -> services.put(candidate.service().id(), candidate.service()));
+        services.values().forEach(service -> prepareLoads(draft, loads, service));
         draft.addresses().load(draft.state(), networksThatMayNeedGateways(draft, candidates));
         // Tasks that use volumes or belong to a co-located group go first, because they have the fewest eligible nodes.
         var byVolumes = candidates.stream()
@@ -76,6 +85,31 @@ final class Placer implements Stage {
                 placeAlone(draft, loads, candidate);
             }
         }
+    }
+
+    private static void prepareLoads(TickDraft draft, NodeLoads loads, Service service) {
+        var places = draft.slotIndex(service).places();
+        loads.discountDeparting(service, places);
+        places.forEach(place -> shareRoom(loads, place, place.newest()));
+    }
+
+    /** A task that waits for its predecessor on the same node takes over its room, so the slot needs that room once. */
+    private static void shareRoom(NodeLoads loads, Place place, Task successor) {
+        if (successor.node().isEmpty() || !successor.alive() || !awaitsPredecessor(successor)) {
+            return;
+        }
+        var needed = loads.demand(successor.spec());
+        place.tasks().stream()
+                .filter(old -> old.alive()
+                        && successor.after().equals(Optional.of(old.id()))
+                        && old.node().equals(successor.node())
+                        && loads.demand(old.spec()).reservation().equals(needed.reservation())
+                        && loads.demand(old.spec()).hostPorts().equals(needed.hostPorts()))
+                .forEach(loads::remove);
+    }
+
+    private static boolean awaitsPredecessor(Task task) {
+        return task.after().isPresent() && task.desired() == Desired.READY;
     }
 
     /** Loading the addresses of a network visits every service of the cluster, so all networks are loaded together. */
@@ -126,7 +160,7 @@ final class Placer implements Stage {
                 .toList();
         // Only a task that waits for a predecessor to stop can reuse the resources of older tasks. Once the task may
         // run, it overlaps with them.
-        return task.after().isPresent() && task.desired() == Desired.READY
+        return awaitsPredecessor(task)
                 ? new Candidate(service, gate, place, task, older, Optional.empty())
                 : new Candidate(
                         service,
@@ -178,16 +212,35 @@ final class Placer implements Stage {
         if (awaitsItsTurn(draft, candidate)) {
             return;
         }
-        // The replaced tasks hold their resources only until this task starts.
-        candidate.predecessors().forEach(loads::remove);
         var task = candidate.task();
-        var placements =
-                Scheduler.place(loads, List.of(Group.of(task.spec(), loads.demand(task.spec()), List.of(task))));
-        candidate.predecessors().forEach(loads::add);
+        var group = Group.of(task.spec(), loads.demand(task.spec()), List.of(task));
+        var placements = asReplacement(loads, candidate, () -> Scheduler.place(loads, List.of(group)));
+        var node = placements.nodes().get(task.key());
+        if (node != null) {
+            countReplacement(draft, loads, candidate, node);
+        }
         if (!placements.nodes().isEmpty()
                 || !fallBackToStopFirst(
                         draft, loads, candidate, Group.Wanted.of(task).bound())) {
             applyPlacement(draft, candidate, placements);
+        }
+    }
+
+    /** The replaced tasks never count toward the spread, and predecessors hold their room only until the task starts. */
+    private static <T> T asReplacement(NodeLoads loads, Candidate candidate, Supplier<T> placement) {
+        return loads.replacing(candidate.replaced(), () -> {
+            candidate.predecessors().forEach(loads::remove);
+            T result = placement.get();
+            candidate.predecessors().forEach(loads::add);
+            return result;
+        });
+    }
+
+    /** From now on, the slot counts on its new node. */
+    private static void countReplacement(TickDraft draft, NodeLoads loads, Candidate candidate, NodeId node) {
+        candidate.replaced().forEach(loads::discount);
+        if (candidate.task().equals(candidate.place().newest())) {
+            shareRoom(loads, candidate.place(), candidate.task().on(node, draft.now()));
         }
     }
 
@@ -197,11 +250,13 @@ final class Placer implements Stage {
             return;
         }
         var task = candidate.task();
-        candidate.predecessors().forEach(loads::remove);
-        var decision = draft.volumes().place(draft.state(), loads, task.spec(), task.slot());
-        candidate.predecessors().forEach(loads::add);
+        var decision = asReplacement(
+                loads, candidate, () -> draft.volumes().place(draft.state(), loads, task.spec(), task.slot()));
         switch (decision) {
-            case VolumeScheduler.Decision.Placed(var node, var records) -> place(draft, candidate, node, records);
+            case VolumeScheduler.Decision.Placed(var node, var records) -> {
+                countReplacement(draft, loads, candidate, node);
+                place(draft, candidate, node, records);
+            }
             case VolumeScheduler.Decision.Waiting(var reason) -> {
                 if (!fallBackToStopFirst(
                         draft,

@@ -50,6 +50,15 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
         return serviceTasks;
     }
 
+    /** The service's tasks that count toward its spread. */
+    int stayingTasks() {
+        return serviceTasks - service.departing(load.index());
+    }
+
+    boolean hasReplacedTask() {
+        return service.replacesOn(load.index());
+    }
+
     /** Whether the node has no penalty other than its load. */
     boolean preferred() {
         return !lacksEncryption && failures == 0 && !impaired;
@@ -72,8 +81,8 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
         if (impaired != other.impaired) {
             return impaired ? 1 : -1;
         }
-        if (serviceTasks != other.serviceTasks) {
-            return Integer.compare(serviceTasks, other.serviceTasks);
+        if (stayingTasks() != other.stayingTasks()) {
+            return Integer.compare(stayingTasks(), other.stayingTasks());
         }
         return load.compareLoad(other.load);
     }

@@ -10,7 +10,9 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.TaskTable;
+import io.stackctl.spec.Mode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The loads of all nodes. Built from the state once per tick, updated as tasks are placed, and never reused in another
@@ -32,6 +36,7 @@ public final class NodeLoads {
     private final TreeMap<ServiceId, ServiceLoad> services = new TreeMap<>();
     private final TreeMap<String, Partition> partitions = new TreeMap<>();
     private final BitSet impaired = new BitSet();
+    private final TreeSet<TaskKey> departing = new TreeSet<>();
     private final TaskTable tasks;
     private final Instant now;
     private final ClusterState state;
@@ -134,6 +139,9 @@ public final class NodeLoads {
                 service(task.service()).add(load.index(), 1);
             }
         });
+        if (departing.contains(task.key())) {
+            countDeparting(task, 1);
+        }
     }
 
     /** Removes a task that {@link #of} or {@link #add} counted. Pass the task as it was when it was counted. */
@@ -143,6 +151,78 @@ public final class NodeLoads {
             if (task.shouldRun()) {
                 service(task.service()).add(load.index(), -1);
             }
+        });
+        if (departing.contains(task.key())) {
+            countDeparting(task, -1);
+        }
+    }
+
+    /**
+     * Makes each slot of a replicated service count once toward its spread, on the node where it will end up. Tasks that
+     * have a placed successor, are terminating, fill a surplus slot or violate the constraints keep only their room.
+     */
+    public void discountDeparting(Service service, List<Place> places) {
+        var spec = state.spec(service);
+        if (!(spec.mode() instanceof Mode.Replicated)) {
+            return;
+        }
+        var slots = Slots.of(service, spec, places, state.nodes());
+        slots.surplus().forEach(place -> place.tasks().forEach(this::discount));
+        var allowed = Constraints.all(spec.placement().constraints());
+        for (var place : slots.kept()) {
+            boolean counted = false;
+            for (var task : place.tasks().reversed()) {
+                boolean stays = !counted
+                        && task.alive()
+                        && task.occupiesSlot()
+                        && nodeOf(task)
+                                .filter(load -> allowed.test(load.node()))
+                                .isPresent();
+                counted |= stays;
+                if (!stays) {
+                    discount(task);
+                }
+            }
+        }
+    }
+
+    /** Stops counting the task toward the spread. It keeps its resources, its ports and its share of a replica limit. */
+    public void discount(Task task) {
+        if (task.alive() && task.shouldRun() && departing.add(task.key())) {
+            countDeparting(task, 1);
+        }
+    }
+
+    /** Runs the placement of a task that replaces {@code replaced}, which meanwhile do not count toward the spread. */
+    public <T> T replacing(List<Task> replaced, Supplier<T> placement) {
+        var counted = replaced.stream()
+                .filter(task -> !departing.contains(task.key()))
+                .toList();
+        counted.forEach(this::discount);
+        counted.forEach(task -> markReplaced(task, true));
+        T result = placement.get();
+        for (var task : counted) {
+            markReplaced(task, false);
+            if (departing.remove(task.key())) {
+                countDeparting(task, -1);
+            }
+        }
+        return result;
+    }
+
+    /** A task that is moved for balance is meant to leave, so its branch is not preferred. */
+    private void markReplaced(Task task, boolean replaced) {
+        boolean superseded = state.services()
+                .get(task.service())
+                .filter(service -> !service.version().equals(task.version()))
+                .isPresent();
+        nodeOf(task).ifPresent(load -> service(task.service()).setReplacesOn(load.index(), replaced && superseded));
+    }
+
+    private void countDeparting(Task task, int sign) {
+        nodeOf(task).ifPresent(load -> {
+            service(task.service()).addDeparting(load.index(), sign);
+            load.setTasks(load.tasks() - sign);
         });
     }
 

@@ -8,7 +8,27 @@ import java.util.TreeMap;
 final class ServiceLoad {
     private final TreeMap<Integer, Integer> tasks = new TreeMap<>();
     private final TreeMap<SpecVersion, TreeMap<Integer, Integer>> failures = new TreeMap<>();
+    private final TreeMap<Integer, Integer> departing = new TreeMap<>();
     private final BitSet used = new BitSet();
+    private final BitSet replacedOn = new BitSet();
+
+    /** How many of the node's tasks do not count toward the spread. */
+    int departing(int node) {
+        return departing.getOrDefault(node, 0);
+    }
+
+    void addDeparting(int node, int count) {
+        departing.merge(node, count, Integer::sum);
+    }
+
+    /** Whether the task that is being placed replaces one on this node. */
+    boolean replacesOn(int node) {
+        return replacedOn.get(node);
+    }
+
+    void setReplacesOn(int node, boolean replaces) {
+        replacedOn.set(node, replaces);
+    }
 
     int tasks(int node) {
         return hasUsed(node) ? tasks.getOrDefault(node, 0) : 0;

@@ -15,11 +15,12 @@ import java.util.function.Predicate;
  */
 /**
  * A branch of the spread tree, used to place one group of identical tasks. Ordered by its number of tasks of the
- * service, then by label.
+ * service, then by label. On a tie, a replacement stays in its branch, because leaving could make that branch uneven.
  */
 final class SpreadBranch implements Comparable<SpreadBranch> {
     private final String label;
     private int tasks;
+    private boolean hasReplacedTask;
     private final PriorityQueue<NodeCandidate> candidates = new PriorityQueue<>();
     private final PriorityQueue<SpreadBranch> branches = new PriorityQueue<>();
     private final ServiceCandidates service;
@@ -42,6 +43,7 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
         for (var part : partition.parts()) {
             var child = new SpreadBranch(part, service, suitable);
             tasks += child.tasks;
+            hasReplacedTask |= child.hasReplacedTask;
             branches.add(child);
         }
     }
@@ -53,7 +55,8 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
 
     private void add(NodeCandidate candidate, Predicate<NodeLoad> suitable) {
         // Tasks on a lost or drained node are about to move, and must not keep new tasks out of its branch.
-        tasks += candidate.serviceTasks() > 0 && candidate.node().keepsTasks() ? candidate.serviceTasks() : 0;
+        tasks += candidate.serviceTasks() > 0 && candidate.node().keepsTasks() ? candidate.stayingTasks() : 0;
+        hasReplacedTask |= candidate.hasReplacedTask();
         if (suitable.test(candidate.load())) {
             candidates.add(candidate);
         }
@@ -99,7 +102,13 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
 
     @Override
     public int compareTo(SpreadBranch other) {
-        return tasks != other.tasks ? Integer.compare(tasks, other.tasks) : label.compareTo(other.label);
+        if (tasks != other.tasks) {
+            return Integer.compare(tasks, other.tasks);
+        }
+        if (hasReplacedTask != other.hasReplacedTask) {
+            return hasReplacedTask ? -1 : 1;
+        }
+        return label.compareTo(other.label);
     }
 
     @Override
