@@ -103,7 +103,7 @@ final class ReplacementGate {
 
     /** Any other task is only moving, even during a rollout. */
     boolean isReplacedByRollout(Task task) {
-        return service.progress() instanceof Progress.Rolling && OutdatedTasks.isOutdated(draft, service, task);
+        return service.progress() instanceof Progress.Rolling && isOutdated(task);
     }
 
     /** A paused rollout updates no further slot, unless it was complete but for those, or a drain needs that. */
@@ -178,13 +178,42 @@ final class ReplacementGate {
         }
         ReplacementBudget others = budgetOf(slots.kept());
         int failing = others.count(State.FAILING);
-        if (failing > 0 ? others.movesFreely() : mayStopFirst(slots, leaving)) {
+        boolean bridges = bridgesUpdate(slots, leaving);
+        if (failing > 0 ? others.movesFreely() : !bridges && mayStopFirst(slots, leaving)) {
             return List.of();
+        }
+        if (bridges
+                && slots.kept().stream()
+                        .flatMap(place -> place.occupants().stream())
+                        .anyMatch(this::isOutdated)) {
+            return leaving;
         }
         boolean unproven = !slots.missing().isEmpty() || others.slots().stream().anyMatch(ReplacementGate::isUnproven);
         boolean updating =
                 service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused;
         return unproven && (updating || others.count(State.PROVEN) == 0) ? leaving : List.of();
+    }
+
+    /** Whether a global service has more tasks than the parallelism, but an update could stop all that remain at once. */
+    private boolean bridgesUpdate(Slots slots, List<Place> leaving) {
+        int parallelism = policy().parallelism();
+        if (!Slots.isUpdating(service) || slots.kept().size() > parallelism) {
+            return false;
+        }
+        long updated = slots.kept().stream()
+                .filter(place ->
+                        place.tasks().stream().anyMatch(task -> task.desired() != Desired.REMOVE && isOutdated(task)))
+                .count();
+        var surplus = new SurplusReplicas(draft, service, slots, policy());
+        return updated > 0
+                && updated + leaving.size() > parallelism
+                && leaving.stream()
+                        .noneMatch(place -> surplus.sharesStorageWithOnlyReplica(
+                                place.occupants().getFirst()));
+    }
+
+    private boolean isOutdated(Task task) {
+        return OutdatedTasks.isOutdated(draft, service, task);
     }
 
     /** As within a slot, the new tasks are prepared before the old ones stop. */

@@ -71,7 +71,7 @@ final class SurplusReplicas {
     }
 
     /** A single replica that stops first may rely on being the only writer. */
-    private boolean sharesStorageWithOnlyReplica(Task task) {
+    boolean sharesStorageWithOnlyReplica(Task task) {
         return slots.kept().size() == 1
                 && WrittenStorage.of(draft.spec(task), task.slot()).stream()
                         .anyMatch(storage -> storage.isWrittenBy(
