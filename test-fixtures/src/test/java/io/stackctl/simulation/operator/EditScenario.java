@@ -63,7 +63,7 @@ public final class EditScenario {
     public static final String STACK = "a";
     public static final String SERVICE = "a_web";
 
-    private static final List<String> OBJECTS = List.of("one", "two");
+    static final List<String> OBJECTS = List.of("one", "two");
 
     private final World world;
     private final Handlers handlers;
@@ -96,13 +96,13 @@ public final class EditScenario {
 
     public static void run(long seed, List<EditCommand> script, Coverage coverage, Optional<PlantedBug> bug) {
         var scenario = new EditScenario(seed, coverage, bug);
-        scenario.begin();
+        prepare(scenario.world, scenario.handlers);
         script.forEach(scenario::execute);
         scenario.world.settle(Duration.ofMinutes(2));
         scenario.world.invariants.forEach(invariant -> invariant.atTheEnd(scenario.world));
     }
 
-    private static ServiceSpec service(String name, int replicas) {
+    static ServiceSpec service(String name, int replicas) {
         var rollout = new Rollout(
                 1, Duration.ZERO, Duration.ofSeconds(5), 0, Rollout.OnFailure.PAUSE, Rollout.Order.STOP_FIRST);
         return SpecBuilder.service(name)
@@ -116,10 +116,11 @@ public final class EditScenario {
                 .build();
     }
 
-    private void begin() {
+    /** Forms a cluster with two zones, and creates the objects that {@link SpecValues} refer to. */
+    static void prepare(World world, Handlers handlers) {
         OperatorScenario.formCluster(world, NODES);
         for (int i = 0; i < NODES; i++) {
-            updateNode("n" + i, Optional.empty(), Map.of(SpecValues.ZONE, i < 2 ? "east" : "west"));
+            updateNode(handlers, "n" + i, Optional.empty(), Map.of(SpecValues.ZONE, i < 2 ? "east" : "west"));
         }
         for (String name : OBJECTS) {
             Subnet subnet =
@@ -127,16 +128,23 @@ public final class EditScenario {
             var pool = new NetworkSpec.Pool(subnet, Optional.empty(), Optional.empty());
             var network = new NetworkSpec(
                     name, "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of(pool));
-            require(new NetworkRequests.Create(handlers.id(), network));
+            require(handlers, new NetworkRequests.Create(handlers.id(), network));
             for (ObjectKind kind : List.of(ObjectKind.SECRET, ObjectKind.CONFIG)) {
-                require(new ContentRequests.Create(
-                        handlers.id(), kind, name, Immutable.emptyMap(), Bytes.of(new byte[] {1}), Optional.empty()));
+                require(
+                        handlers,
+                        new ContentRequests.Create(
+                                handlers.id(),
+                                kind,
+                                name,
+                                Immutable.emptyMap(),
+                                Bytes.of(new byte[] {1}),
+                                Optional.empty()));
             }
         }
         world.settle(Duration.ofSeconds(1));
     }
 
-    private void require(Request<?> request) {
+    private static void require(Handlers handlers, Request<?> request) {
         Violation.unless(handlers.query(request).isPresent(), "the setup is refused: %s", handlers.refusal());
     }
 
@@ -164,9 +172,9 @@ public final class EditScenario {
             case ROLLBACK ->
                 handlers.query(
                         new StackRequests.Rollback(handlers.id(), STACK, new RollbackIntent.Back(), "", "", false));
-            case DRAIN -> updateNode(target, Optional.of(Node.Availability.DRAIN), Map.of());
-            case ACTIVATE -> updateNode(target, Optional.of(Node.Availability.ACTIVE), Map.of());
-            case LABEL -> updateNode(target, Optional.empty(), Map.of(SpecValues.ZONE, command.value()));
+            case DRAIN -> updateNode(handlers, target, Optional.of(Node.Availability.DRAIN), Map.of());
+            case ACTIVATE -> updateNode(handlers, target, Optional.of(Node.Availability.ACTIVE), Map.of());
+            case LABEL -> updateNode(handlers, target, Optional.empty(), Map.of(SpecValues.ZONE, command.value()));
             case REBALANCE -> handlers.query(new RebalanceServices(handlers.id(), List.of(), false));
             case BREAK -> world.nodeBehaviors.put(new NodeId(target), command.value());
             case REPAIR -> world.nodeBehaviors.remove(new NodeId(target));
@@ -237,13 +245,14 @@ public final class EditScenario {
         return Optional.empty();
     }
 
-    private static ServiceSpec labeled(ServiceSpec spec) {
+    static ServiceSpec labeled(ServiceSpec spec) {
         var labels = new TreeMap<>(spec.labels());
         labels.put(Namespace.LABEL, STACK);
         return spec.withLabels(labels);
     }
 
-    private void updateNode(String node, Optional<Node.Availability> availability, Map<String, String> labels) {
+    private static void updateNode(
+            Handlers handlers, String node, Optional<Node.Availability> availability, Map<String, String> labels) {
         handlers.query(new NodeRequests.Update(
                 handlers.id(), node, availability, Optional.empty(), labels, List.of(), false, new TreeSet<>()));
     }

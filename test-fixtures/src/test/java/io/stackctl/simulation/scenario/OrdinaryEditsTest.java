@@ -1,0 +1,90 @@
+package io.stackctl.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.operator.EditCase;
+import io.stackctl.simulation.operator.EditGuarantees;
+import java.util.List;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Edits a healthy service under requests, and rolls it back. It takes the same properties as {@link SimulationTest}. */
+@Tag("simulation")
+@Tag("seeded")
+@Timeout(value = 4, unit = TimeUnit.HOURS)
+class OrdinaryEditsTest {
+    private static final int PAIR_SEEDS = 800;
+
+    /** Each case has up to five rollouts, so the requested number of seeds is divided by this. */
+    private static final int SHARE = 4;
+
+    @Test
+    void everySingleEditKeepsTheGuarantees() {
+        List<EditCase> cases = EditCase.singles();
+        Coverage coverage = assertAllPass(
+                share((long) SHARE * cases.size()).limit(cases.size()),
+                seed -> cases.get(Math.floorMod(seed, cases.size())));
+
+        if (share((long) SHARE * cases.size()).count() >= cases.size()) {
+            assertThat(coverage.counted())
+                    .containsKeys("converged", "failed", "refused or unchanged")
+                    .containsKeys("no request failed", "documented outage", "spread compared");
+        }
+    }
+
+    @Test
+    void pairsOfEditsKeepTheGuarantees() {
+        assertAllPass(share(PAIR_SEEDS), EditCase::pair);
+    }
+
+    /** These cases run whatever the number of seeds. The outcome shows that they are not simply refused. */
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            START_FIRST | container.image good:2                        | converged
+            START_FIRST | container.image listens-late:1                | converged
+            START_FIRST | container.image listens-on:81; ports.target 81 | converged
+            START_FIRST | ports.target 81                               | failed
+            ONE_REPLICA | container.image exits-at-once:1               | failed
+            GLOBAL      | placement.constraints.key node.labels.rack    | refused or unchanged
+            GLOBAL      | placement.constraints.value west; container.image good:2 | converged
+            GLOBAL      | placement.constraints.value west; container.image broken:1 | failed
+            STOP_FIRST  | container.image good:2; mode.Replicated.replicas 1 | converged
+            """)
+    void commonEditsKeepTheGuarantees(EditCase.Baseline baseline, String edits, String outcome) {
+        Coverage coverage = assertAllPass(LongStream.of(0), _ -> new EditCase(baseline, EditCase.parse(edits)));
+
+        assertThat(coverage.counted()).containsKey(outcome);
+    }
+
+    private static LongStream share(long usual) {
+        return SimulationTest.seeds(usual)
+                .limit(Math.ceilDiv(SimulationTest.seeds(usual).count(), SHARE));
+    }
+
+    private static Coverage assertAllPass(LongStream seeds, LongFunction<EditCase> cases) {
+        var coverage = new Coverage();
+        var failures = new ConcurrentSkipListMap<Long, String>();
+        seeds.parallel().forEach(seed -> {
+            EditCase edit = cases.apply(seed);
+            try {
+                new EditGuarantees(seed, coverage).check(edit);
+            } catch (RuntimeException e) {
+                failures.put(seed, edit + ": " + e);
+            }
+        });
+        System.out.println("edits: " + coverage.counted());
+        failures.forEach((seed, failure) -> System.out.println("seed " + seed + ": " + failure));
+        assertThat(failures.keySet())
+                .as("failing seeds, each replays with -Dsimulation.seed=N")
+                .isEmpty();
+        return coverage;
+    }
+}
