@@ -117,7 +117,10 @@ public final class DeployOwnsItsTasks implements Invariant {
         for (Task task : started) {
             Instant end = task.status().runningSince().orElse(world.now).plus(monitor);
             Violation.unless(
-                    !ServiceHistory.serves(task) || !world.now.isBefore(end),
+                    !ServiceHistory.serves(task)
+                            || !world.now.isBefore(end)
+                            || MonitorKept.followsMonitoredRun(
+                                    world, deploy.spec().update(), task),
                     "the deploy succeeds before slot %s was monitored %s",
                     task.slot().suffix(),
                     history);

@@ -63,7 +63,7 @@ final class MonitorKept implements Invariant {
     }
 
     /** A worker's earlier run in the slot lasted for the monitor period and succeeded. */
-    private static boolean followsMonitoredRun(World world, Rollout policy, Task task) {
+    static boolean followsMonitoredRun(World world, Rollout policy, Task task) {
         return world.state
                 .tasks()
                 .of(task.service())
