@@ -3,6 +3,7 @@ package io.stackctl.volume;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
@@ -83,8 +84,11 @@ final class GroupAffinity {
                 .toString();
     }
 
-    /** The nodes for the group's next task. The first task goes where the others will fit too, if there is such a node. */
-    SortedSet<NodeId> nodes(NodeLoads loads, LocatedGroup located) {
+    /**
+     * The nodes for the group's next task. If possible, the first task goes where the others will fit too, and where
+     * services outside the group can share its volumes.
+     */
+    SortedSet<NodeId> nodes(ClusterState state, NodeLoads loads, LocatedGroup located) {
         if (!(located.location() instanceof Result.Undecided(var nodes))) {
             return new TreeSet<>(node(located).stream().toList());
         }
@@ -94,6 +98,12 @@ final class GroupAffinity {
                 .forEach(member -> tasks.put(member.key(), GroupLocation.replicas(member.spec())));
         var withCapacity = new TreeSet<>(nodes);
         withCapacity.removeIf(node -> !Scheduler.fitTogether(loads, tasks, node));
+        for (var member : located.group().members()) {
+            if (new VolumeAffinity(state, index, member.spec(), new Slot.Replica(1)).nodes()
+                    instanceof VolumeAffinity.Nodes.Preferred(var preferred)) {
+                VolumeAffinity.narrow(withCapacity, node -> preferred.contains(node));
+            }
+        }
         return withCapacity.isEmpty() ? nodes : withCapacity;
     }
 

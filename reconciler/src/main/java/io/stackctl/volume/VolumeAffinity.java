@@ -97,7 +97,7 @@ public final class VolumeAffinity {
         var needed =
                 locatedVolumes.stream().filter(volume -> !getsOwnCopy(volume)).toList();
         if (needed.isEmpty()) {
-            return locatedVolumes.isEmpty() ? nodesForNewVolumes() : new Nodes.Any();
+            return locatedVolumes.isEmpty() ? nodesForNewVolumes() : nodesForSeparateCopy();
         }
         var otherReplicas = otherReplicasPerNode();
         var nodesWithData = nodesWithData(needed.getFirst());
@@ -121,17 +121,65 @@ public final class VolumeAffinity {
                 ? 1
                 : replicasPerNode();
         narrow(nodesWithData, node -> nodesSharedWithOtherServices.contains(node));
-        nodesWithData.removeIf(node -> otherReplicas.getOrDefault(node, 0) >= maxPerNode || !allows(node));
-        if (nodesWithData.isEmpty()) {
+        var nodes = withFewerReplicas(nodesWithData, otherReplicas, maxPerNode);
+        if (nodes.isEmpty()) {
+            // Every existing copy has its replica. A new copy would hide data from the services that have no claim.
+            nodes = withFewerReplicas(nodesExpectedForSharers(needed, nodesWithData), otherReplicas, replicasPerNode());
+        }
+        if (nodes.isEmpty()) {
             return new Nodes.Any();
         }
         boolean mayNotFit = !spec.resources().reservation().isNone()
-                && nodesWithData.stream()
+                && nodes.stream()
                         .allMatch(node -> state.nodes()
                                 .get(node)
                                 .filter(Node::takesNewTasks)
                                 .isPresent());
-        return mayNotFit ? new Nodes.Preferred(nodesWithData) : new Nodes.Only(nodesWithData, name);
+        return mayNotFit ? new Nodes.Preferred(nodes) : new Nodes.Only(nodes, name);
+    }
+
+    /** Those of the nodes that the constraints allow, and that have fewer replicas than the limit. */
+    private SortedSet<NodeId> withFewerReplicas(
+            SortedSet<NodeId> nodes, SortedMap<NodeId, Integer> replicas, int limit) {
+        var remaining = new TreeSet<>(nodes);
+        remaining.removeIf(node -> replicas.getOrDefault(node, 0) >= limit || !allows(node));
+        return remaining;
+    }
+
+    /**
+     * The copies that the other services of these volumes would choose. Claims do not show this for a job, or for a
+     * service that is placed later.
+     */
+    private SortedSet<NodeId> nodesExpectedForSharers(List<LocalVolume> volumes, SortedSet<NodeId> nodesWithData) {
+        var nodes = new TreeSet<NodeId>();
+        for (var volume : volumes) {
+            for (var sharer : sharers(List.of(volume.name()))) {
+                var usable = new TreeSet<>(nodesWithData);
+                usable.removeIf(allowedFor(sharer).negate());
+                if (!usable.isEmpty()) {
+                    nodes.add(primaryCopyNode(volume, usable));
+                }
+            }
+        }
+        return nodes;
+    }
+
+    /**
+     * The other services that mount the volumes. This includes those that a pre-deploy command still holds back, but
+     * not those that wait to be pruned.
+     */
+    private List<ServiceSpec> sharers(Collection<String> volumes) {
+        return volumes.stream()
+                .flatMap(index.users()::pinnedUsers)
+                .map(VolumeUsers.User::spec)
+                .filter(other -> !isThisService(other.name()))
+                .filter(other -> index.service(other.name()).isEmpty() || index.isRetained(other.name()))
+                .toList();
+    }
+
+    private Predicate<NodeId> allowedFor(ServiceSpec service) {
+        var constraints = Constraints.all(service.placement().constraints());
+        return node -> state.nodes().get(node).map(constraints::test).orElse(true);
     }
 
     /** The node of this slot's data under the name that the service had before a rename. */
@@ -197,9 +245,24 @@ public final class VolumeAffinity {
                     Immutable.sorted(List.of(node)), mounts.getFirst().name());
         }
         copies.stream().findFirst().flatMap(Task::node).ifPresent(node -> narrow(common, node::equals));
-        return common.isEmpty() || common.size() == state.nodes().size()
-                ? new Nodes.Any()
-                : new Nodes.Preferred(common);
+        if (common.isEmpty()) {
+            return nodesForSeparateCopy();
+        }
+        // A service that must share a node with others can only run where their constraints allow it too.
+        sharers(volumes).stream()
+                .flatMap(sharer -> ServiceGroup.of(state, index, sharer).stream())
+                .flatMap(group -> group.members().stream())
+                .forEach(member -> narrow(common, allowedFor(member.spec())));
+        return common.size() == state.nodes().size() ? new Nodes.Any() : new Nodes.Preferred(common);
+    }
+
+    /** The nodes for a new copy that cannot serve every service. Prefers those on which it serves some of them. */
+    private Nodes nodesForSeparateCopy() {
+        var nodes = new TreeSet<NodeId>();
+        state.nodes().values().filter(allowed).forEach(node -> nodes.add(node.id()));
+        int allowedNodes = nodes.size();
+        sharers(mounts.stream().map(VolumeMount::name).toList()).forEach(sharer -> narrow(nodes, allowedFor(sharer)));
+        return nodes.size() == allowedNodes ? new Nodes.Any() : new Nodes.Preferred(nodes);
     }
 
     /**
@@ -341,7 +404,7 @@ public final class VolumeAffinity {
     }
 
     /** Reduces the set to the preferred nodes. Leaves it unchanged if it contains none. */
-    private static void narrow(SortedSet<NodeId> nodes, Predicate<NodeId> preferred) {
+    static void narrow(SortedSet<NodeId> nodes, Predicate<NodeId> preferred) {
         if (nodes.stream().anyMatch(preferred)) {
             nodes.removeIf(preferred.negate());
         }

@@ -48,7 +48,17 @@ final class VolumeIndex {
     /** Whether a release is in progress that no longer includes the service. */
     private boolean isAwaitingPrune(Service service) {
         Optional<Release> release = Release.of(state, service);
-        return release.isPresent() && release.get().key(service.id()).isEmpty();
+        return release.isPresent()
+                && release.get().key(service.id()).isEmpty()
+                && !isOnlyPlanned(service, release.get());
+    }
+
+    /** A plan is checked and previewed before its revision exists, so no revision includes the services that it adds. */
+    private boolean isOnlyPlanned(Service service, Release release) {
+        return state.tasks().of(service.id()).isEmpty()
+                && release.stack().revisions().stream()
+                        .allMatch(
+                                revision -> Release.key(revision, service.id()).isEmpty());
     }
 
     SharedStorage sharedStorage() {

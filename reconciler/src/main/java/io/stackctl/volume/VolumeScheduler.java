@@ -124,8 +124,8 @@ public final class VolumeScheduler {
             return new Decision.Waiting(blocker.get());
         }
         var group = groups.of(state, currentSpec(state, key));
-        var groupNodes =
-                group.map(located -> groups.nodes(loads, located)).flatMap(nodes -> allowedByVolumes(nodes, allowed));
+        var groupNodes = group.map(located -> groups.nodes(state, loads, located))
+                .flatMap(nodes -> allowedByVolumes(nodes, allowed));
         if (groupNodes.isPresent()) {
             var chosen = Scheduler.placeOne(
                             loads, key, id -> groupNodes.get().contains(id) && !hasWrongCopy(state, spec, slot, id))
