@@ -355,11 +355,22 @@ final class DataLosses {
         boolean mayBeInUse = loss.kind() == DataLoss.Kind.HIDDEN || stillMounted(volume);
         String export = "stackctl volume export " + (mayBeInUse ? "--live " : "");
         Optional<MountContent> replacement = loss.replacement();
-        if (replacement.isPresent() && isExportable(replacement.get())) {
+        if (replacement.isPresent()
+                && isExportable(replacement.get())
+                && isUnused(replacement.get().volume())) {
             return export + volume + " | stackctl volume import --replace "
                     + replacement.get().volume();
         }
         return export + "-o " + volume + ".tar " + volume;
+    }
+
+    /** A volume that has been used, as before a rollback, may hold the real data, so no advice overwrites it. */
+    private boolean isUnused(String volume) {
+        boolean hasCopies = state.volumes()
+                .get(volume)
+                .filter(known -> !known.copies().isEmpty())
+                .isPresent();
+        return !hasCopies && state.specs().values().noneMatch(spec -> mounts(spec, volume));
     }
 
     private static boolean isExportable(MountContent data) {

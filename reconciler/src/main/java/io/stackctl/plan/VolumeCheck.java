@@ -7,6 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.plan.Refusal.Unplaceable;
 import io.stackctl.schedule.Capacity;
+import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.ServiceSpec;
@@ -107,10 +108,9 @@ final class VolumeCheck {
                 + (isProjectBind
                         ? "add `:ro` or `x-bind: upload` to the binds of that directory"
                         : "give each service its own volume")
-                + (VolumeReasons.isNew(state, pinningVolume)
-                        ? ""
-                        : ", or "
-                                + VolumeRemedies.of(state, pinningVolume, node).move());
+                + VolumeReasons.relocation(state, pinningVolume, node, target -> created.isOn(target.id()))
+                        .map(remedy -> ", or " + remedy)
+                        .orElse("");
     }
 
     /**
@@ -162,18 +162,22 @@ final class VolumeCheck {
                 yield capacity.reasons().stream()
                         .filter(_ -> capacity.possible() == 0)
                         .findFirst()
-                        .map(
-                                reason -> new Unplaceable.NodeReason(
-                                        VolumeReasons.name(state, reason.node()),
-                                        VolumeReasons.isNew(state, volume)
-                                                ? VolumeReasons.writableCopyReason(reason.reason())
-                                                : "holds volume " + volume + ", but cannot run the service: "
-                                                        + reason.reason()
-                                                        + "; "
-                                                        + VolumeRemedies.of(state, volume, reason.node())
-                                                                .move()
-                                                        + " and deploy again, or set x-disposable: true on the volume to start with an empty one"));
+                        .map(reason -> new Unplaceable.NodeReason(
+                                VolumeReasons.name(state, reason.node()),
+                                VolumeReasons.isNew(state, volume)
+                                        ? VolumeReasons.writableCopyReason(reason.reason())
+                                        : "holds volume " + volume + ", but cannot run the service: "
+                                                + reason.reason()
+                                                + "; "
+                                                + remedy(state, service.spec(), volume, reason.node())));
             }
         };
+    }
+
+    private static String remedy(ClusterState state, ServiceSpec spec, String volume, NodeId node) {
+        return VolumeReasons.relocation(state, volume, node, Constraints.allowed(spec.placement()))
+                        .map(relocation -> relocation + " and deploy again")
+                        .orElse("let the service run on that node")
+                + ", or set x-disposable: true on the volume to start with an empty one";
     }
 }

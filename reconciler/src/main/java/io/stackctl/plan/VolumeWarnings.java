@@ -13,6 +13,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.storage.SharedStorage;
 import io.stackctl.storage.TasksBySpec;
+import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +102,9 @@ final class VolumeWarnings {
         return Optional.of(
                 "volume " + name + " has local data on " + formatNames(hostnames(drivers.recordedLocalNodes(volume)))
                         + ", which its tasks do not follow and backups do not cover; remove its driver and driver_opts to use"
-                        + " that data, or give it up with `stackctl volume forget " + name + "`");
+                        + " that data, or stop its services and "
+                        + VolumeRemedies.ofAny(after, name, drivers.recordedLocalNodes(volume))
+                                .forget());
     }
 
     private SortedSet<String> servicesMounting(MountSpec.Volume volume) {

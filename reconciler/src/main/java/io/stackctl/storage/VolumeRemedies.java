@@ -70,6 +70,26 @@ public record VolumeRemedies(String volume, Optional<String> node) {
         return "move the data with `stackctl volume move " + copy("--from") + " NODE`";
     }
 
+    public String copyByHand() {
+        return "stop its services, copy its host directories and volumes to another node, and switch to them with"
+                + " `stackctl volume move --use-existing " + copy("--from") + " NODE`";
+    }
+
+    /** Unites a volume that has a copy in use on {@code target} too. */
+    public String join(String target) {
+        return "if the tasks can share their files, as databases cannot, switch them to the copy on " + target
+                + " with `stackctl volume move --use-existing " + copy("--from") + " " + target
+                + "`, which keeps the other files in an old copy that you can save with " + export();
+    }
+
+    public String retire() {
+        return "turn it into an old copy with `stackctl volume forget " + copy("--node") + "`, which deletes nothing";
+    }
+
+    public String export() {
+        return "`stackctl volume export -o " + volume + ".tar " + copy("--node") + "`";
+    }
+
     public String forget() {
         return "abandon the data with `stackctl volume forget " + copy("--node") + "`";
     }

@@ -43,9 +43,18 @@ final class SharedStorageUse {
         }
         return Optional.of("volume " + volume.name() + " is recorded on " + VolumeReasons.names(state, volume.nodes())
                 + ", but may have newer data in shared storage on " + VolumeReasons.names(state, sharedNodes)
-                + "; choose the shared storage with `stackctl volume forget "
-                + (volume.nodes().size() > 1 ? "--node NODE " : "") + volume.name()
-                + "`, or exclude its nodes with a placement constraint");
+                + "; " + howToChooseSharedStorage() + ", or exclude its nodes with a placement constraint");
+    }
+
+    private String howToChooseSharedStorage() {
+        if (volume.nodes().stream()
+                .allMatch(node -> new SuggestedCommand.Forget(volume.name(), node).isAcceptedIn(state))) {
+            return "choose the shared storage with `stackctl volume forget "
+                    + (volume.nodes().size() > 1 ? "--node NODE " : "") + volume.name() + "`";
+        }
+        return volume.standby().isPresent()
+                ? "to choose the shared storage, first remove the volume's x-standby"
+                : "to choose the shared storage, first stop the tasks and transfers that use the local copy";
     }
 
     private boolean mayHaveNewerData(ServiceSpec spec, Slot slot) {

@@ -23,8 +23,8 @@ public enum VolumeCondition {
     }
 
     private static String remedy(String volume, String node) {
-        return "; restore it with `stackctl backup restore --from " + node + " " + volume
-                + "` or `stackctl volume import --replace --node "
+        return "; if it has a backup, restore it with `stackctl backup restore --from " + node + " " + volume
+                + "`, or else import an archive with `stackctl volume import --replace --node "
                 + node + " " + volume
                 + " FILE`, use a node's copy as it is with `stackctl volume move --use-existing " + volume
                 + " NODE`, or abandon the data with `stackctl volume forget --node " + node + " " + volume + "`";

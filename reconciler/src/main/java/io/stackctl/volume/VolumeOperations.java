@@ -97,19 +97,47 @@ public final class VolumeOperations {
 
     /** Begins to move the volume's {@link #group}. The reconciler then stops the tasks that mount it on either node. */
     public static Outcome beginMove(ClusterState state, String name, NodeId from, NodeId to, String id, Instant now) {
+        return ownCopyOnTarget(state, name, from, to)
+                .<Outcome>map(VolumeOperations::refused)
+                .orElseGet(() -> beginRelocation(state, name, from, to, id, now));
+    }
+
+    /**
+     * Begins to switch the volume's {@link #group} to the copies that the target has. Nothing is overwritten, so other
+     * replicas may be using them, which unites a split volume. The replicas of a lost node do not join others, because
+     * that would be a mistaken attempt to reclaim their own data.
+     */
+    public static Outcome beginSwitch(ClusterState state, String name, NodeId from, NodeId to, String id, Instant now) {
+        return SuggestedCommand.isReady(state, from)
+                ? beginRelocation(state, name, from, to, id, now)
+                : beginMove(state, name, from, to, id, now);
+    }
+
+    /** Why a move must not overwrite the target; empty if no replica has its data there. */
+    public static Optional<String> ownCopyOnTarget(ClusterState state, String name, NodeId from, NodeId to) {
+        return group(state, name, from).stream()
+                .filter(volume -> !from.equals(to)
+                        && volume.isOn(to)
+                        && !volume.claimsOn(to).isEmpty())
+                .findFirst()
+                .map(volume -> "node " + VolumeReasons.name(state, to) + " has its own copy of volume " + volume.name()
+                        + ", with the data of service "
+                        + volume.claimsOn(to).getFirst().service()
+                        + "; choose another node"
+                        + new VolumeAdvice(state, name, from)
+                                .join(to)
+                                .map(join -> ", or, " + join)
+                                .orElse(""));
+    }
+
+    private static Outcome beginRelocation(
+            ClusterState state, String name, NodeId from, NodeId to, String id, Instant now) {
         var group = group(state, name, from);
         if (group.isEmpty()) {
             return refused("volume " + name + " is not on node " + VolumeReasons.name(state, from));
         }
         if (from.equals(to)) {
             return refused("volume " + name + " is already on node " + VolumeReasons.name(state, to));
-        }
-        for (var volume : group) {
-            if (volume.isOn(to) && !volume.claimsOn(to).isEmpty()) {
-                return refused("node " + VolumeReasons.name(state, to) + " has its own copy of volume " + volume.name()
-                        + ", with the data of service "
-                        + volume.claimsOn(to).getFirst().service() + "; choose another node");
-            }
         }
         return begin(state, group, new Transfer(id, Optional.of(from), to, now.plus(Limits.VOLUME_TRANSFER_LEASE)));
     }
@@ -119,9 +147,13 @@ public final class VolumeOperations {
         var volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
         if (!volume.nodes().isEmpty() && !volume.isOn(to) && !hasCopyPerNode(state, volume)) {
             return refused("volume " + name + " is on " + VolumeReasons.names(state, volume.nodes())
-                    + "; import it there, or first stop its services and "
-                    + VolumeRemedies.ofAny(state, name, volume.nodes()).forget()
-                    + (volume.nodes().size() > 1 ? " for each node" : ""));
+                    + "; import it there"
+                    + (standbyCopy(volume).isPresent()
+                            ? ""
+                            : ", or first stop its services and "
+                                    + VolumeRemedies.ofAny(state, name, volume.nodes())
+                                            .forget()
+                                    + (volume.nodes().size() > 1 ? " for each node" : "")));
         }
         if (!state.volumes().contains(name) && state.volumes().size() >= Limits.VOLUMES) {
             return refused(VolumeReasons.limitReached(name));
@@ -286,8 +318,12 @@ public final class VolumeOperations {
         }
         if (state.nodes().get(node).filter(Node::keepsTasks).isPresent()
                 && tasks(state, name, node::equals).anyMatch(Task::shouldRun)) {
-            return refused("volume " + name + " is in use on node " + VolumeReasons.name(state, node)
-                    + ", which is up; " + VolumeRemedies.of(state, name, node).move() + ", or stop its services first");
+            return refused(
+                    "volume " + name + " is in use on node " + VolumeReasons.name(state, node) + ", which is up; "
+                            + new VolumeAdvice(state, name, node)
+                                    .move()
+                                    .map(move -> move + ", or ")
+                                    .orElse("") + "stop its services first");
         }
         return new Outcome.Accepted(List.of(new Change.PutVolume(volume.get().retiredOn(node))));
     }
@@ -306,10 +342,15 @@ public final class VolumeOperations {
         tasks(state, name, node::equals)
                 .filter(task -> !isLost(state, task))
                 .forEach(task -> services.add(state.spec(task.spec()).name()));
-        return services.isEmpty()
-                ? Optional.empty()
-                : Optional.of("volume " + name + " is in use by " + String.join(", ", services) + "; remove the "
-                        + (services.size() == 1 ? "service" : "services") + " first");
+        if (services.isEmpty()) {
+            return Optional.empty();
+        }
+        String remedy = new VolumeAdvice(state, name, node)
+                .retireSpareCopy()
+                .map(retire ->
+                        "no replica needs the copy on node " + VolumeReasons.name(state, node) + ", so first " + retire)
+                .orElse("remove the " + (services.size() == 1 ? "service" : "services") + " first");
+        return Optional.of("volume " + name + " is in use by " + String.join(", ", services) + "; " + remedy);
     }
 
     /** Removes the node's copy from the volume's record, and deletes the record if that was the last copy. */

@@ -10,6 +10,8 @@ import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.storage.VolumeRemedies;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -18,6 +20,8 @@ import java.util.stream.Collectors;
  */
 public final class VolumeReasons {
     private static final int MAX_LISTED_NODES = 5;
+    private static final String NO_TARGET =
+            "let the service run on that node, because no other node can take the data now";
 
     private VolumeReasons() {}
 
@@ -46,6 +50,16 @@ public final class VolumeReasons {
                     ? "give up the current data: " + restoreHint(state, volume, name)
                             + "try its outdated standby with `stackctl volume promote " + volume + " --force`"
                     : "give up the writes since its standby's last copy with `stackctl volume promote " + volume + "`";
+            var standbyNode = new NodeId(standby.copy().get().node());
+            if (!SuggestedCommand.isReady(state, id)
+                    && !SuggestedCommand.isReady(state, standbyNode)
+                    && state.nodes().contains(standbyNode)) {
+                return prefix
+                        + (found.isEmpty()
+                                ? ", which was removed from the cluster; bring"
+                                : ", which is down; bring the node back, or bring")
+                        + " back node " + name(state, standbyNode) + ", which has its standby";
+            }
             if (found.isEmpty()) {
                 return prefix + ", which was removed from the cluster; " + promote;
             }
@@ -72,10 +86,13 @@ public final class VolumeReasons {
         if (node.hasAnnouncedShutdown()) {
             return prefix + ", which is shutting down";
         }
+        Optional<String> move = new VolumeAdvice(state, volume, id).move();
+        String activateOrMove =
+                activateHint(state, id) + move.map(text -> ", or " + text).orElse("");
         return switch (node.availability()) {
-            case ACTIVE -> prefix + " (" + rejection + "); " + remedies.move();
-            case PAUSE -> prefix + ", which is paused; " + activateHint(state, id) + remedies.move();
-            case DRAIN -> prefix + ", which is drained; " + activateHint(state, id) + remedies.move();
+            case ACTIVE -> prefix + " (" + rejection + "); " + move.orElse(NO_TARGET);
+            case PAUSE -> prefix + ", which is paused; " + activateOrMove;
+            case DRAIN -> prefix + ", which is drained; " + activateOrMove;
         };
     }
 
@@ -98,7 +115,15 @@ public final class VolumeReasons {
     }
 
     private static String activateHint(ClusterState state, NodeId node) {
-        return "run `stackctl node update --availability active " + VolumeRemedies.nodeArgument(state, node) + "`, or ";
+        return "run `stackctl node update --availability active " + VolumeRemedies.nodeArgument(state, node) + "`";
+    }
+
+    /**
+     * The remedy that brings the tasks of the node's copy to one of the {@code wanted} nodes; empty if the cluster would
+     * refuse every such command.
+     */
+    public static Optional<String> relocation(ClusterState state, String volume, NodeId from, Predicate<Node> wanted) {
+        return new VolumeAdvice(state, volume, from).moveOrJoin(wanted);
     }
 
     /** The remedy that suggests moving the volume. */
@@ -121,12 +146,21 @@ public final class VolumeReasons {
         return volumes.stream()
                         .map(volume -> "volume " + volume.name() + " is on " + names(state, volume.nodes()))
                         .collect(Collectors.joining(", and "))
-                + "; the task needs them on one node: "
-                + VolumeRemedies.ofAny(
-                                state,
-                                volumes.getLast().name(),
-                                volumes.getLast().nodes())
-                        .move();
+                + "; the task needs them on one node"
+                + volumes.reversed().stream()
+                        .flatMap(volume -> towardOthers(state, volume, volumes).stream())
+                        .findFirst()
+                        .map(remedy -> ": " + remedy)
+                        .orElse(", but none of them can be moved to the others now");
+    }
+
+    private static Optional<String> towardOthers(ClusterState state, LocalVolume moved, List<LocalVolume> volumes) {
+        Predicate<Node> hasAnother =
+                node -> volumes.stream().anyMatch(other -> !other.equals(moved) && other.isOn(node.id()));
+        return moved.nodes().stream()
+                .limit(MAX_LISTED_NODES)
+                .flatMap(from -> relocation(state, moved.name(), from, hasAnother).stream())
+                .findFirst();
     }
 
     public static String names(ClusterState state, Collection<NodeId> nodes) {

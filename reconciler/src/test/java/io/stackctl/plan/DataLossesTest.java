@@ -32,6 +32,17 @@ class DataLossesTest {
     }
 
     @Test
+    void aReturnToAVolumeWithDataSuggestsNoCommandThatOverwritesIt() {
+        running(stack(service("db", DATA)), "data");
+        running(stack(service("db", volume("scratch", "/data"))), "scratch");
+
+        assertThat(losses(stack(service("db", DATA))))
+                .singleElement()
+                .asString()
+                .endsWith("run: stackctl volume export -o scratch.tar scratch");
+    }
+
+    @Test
     void aRemovedMountAndAPrunedServiceDetachTheirVolumes() {
         running(stack(service("db", DATA), service("web")), "data");
 

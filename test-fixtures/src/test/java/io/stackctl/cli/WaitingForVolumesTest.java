@@ -82,12 +82,13 @@ class WaitingForVolumesTest {
 
         assertThat(drained.code()).as(drained.err()).isEqualTo(6);
         assertThat(drained.err())
-                .contains("shop_db.1: volume shop_data is on node", "stackctl volume move shop_data NODE");
+                .contains("shop_db.1: volume shop_data is on node", "stackctl node update --availability active");
         assertThat(run("ps --no-trunc shop").out()).contains("volume shop_data is on node", "which is drained");
         assertThat(findings(false)).singleElement().satisfies(finding -> {
             assertThat(finding.level()).isEqualTo(Finding.Level.FAIL);
             assertThat(finding.text()).startsWith("shop_db cannot be placed: volume shop_data is on node");
-            assertThat(finding.remedy()).contains("stackctl volume move shop_data NODE");
+            // The cluster has no other node, so it would refuse a move.
+            assertThat(finding.remedy()).contains("--availability active").doesNotContain("volume move");
         });
     }
 

@@ -227,7 +227,8 @@ final class BindResolver {
                         .max(Comparator.comparing(BindSource::path))
                         .ifPresent(outer -> warnings.add("volume " + name + " is mounted at " + source.name()
                                 + " and hides any files that volume " + names.volume(outer)
-                                + " has there; if those are the current data, remove the stack, run `stackctl volume rm "
+                                + " has there; if those are the current data, remove the stack, save the volume with `stackctl volume export -o "
+                                + name + ".tar " + name + "`, delete it with `stackctl volume rm "
                                 + name + "` and deploy again"));
             }
         }

@@ -82,6 +82,10 @@ public final class Operator {
         world.invariants.addAll(List.of(plans, new FailingVersionStopsNothing(), new NoSuccessWhileCrashing()));
     }
 
+    VolumeCommands volumes() {
+        return volumes;
+    }
+
     /** Why the last command was refused. */
     public String refusal() {
         return handlers.refusal();

@@ -109,6 +109,13 @@ public final class OperatorScenario {
         new RecoveryCheck(scenario.world, scenario.operator, new SplittableRandom(seed)).checkAfter(script);
     }
 
+    /** Runs the script, and follows the advice about volumes on the way. */
+    public static void runAndObey(long seed, List<OperatorCommand> script, Coverage coverage) {
+        var scenario = new OperatorScenario(seed, coverage);
+        scenario.begin(3);
+        new ObedientOperator(scenario.world, scenario.operator).followDuring(script);
+    }
+
     /** A cluster for a test that issues the commands itself, with all invariants. */
     public static OperatorScenario ofNodes(int nodes) {
         var scenario = new OperatorScenario(0, new Coverage());

@@ -15,6 +15,7 @@ import io.stackctl.volume.VolumeOperations.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Runs the {@code volume} commands against the simulated cluster, and tells {@link DataStays} what they did. */
 final class VolumeCommands {
@@ -85,8 +86,12 @@ final class VolumeCommands {
     }
 
     boolean forget(String volume) {
-        boolean done = location(volume)
-                .filter(node -> apply(VolumeOperations.forget(world.leader.withPendingRequests(), volume, node)))
+        return forget(volume, location(volume));
+    }
+
+    boolean forget(String volume, Optional<NodeId> copy) {
+        boolean done = copy.filter(
+                        node -> apply(VolumeOperations.forget(world.leader.withPendingRequests(), volume, node)))
                 .isPresent();
         if (done) {
             model.forgotten(volume);
@@ -97,25 +102,35 @@ final class VolumeCommands {
 
     /** An interrupted move is left as it is, and has to expire. */
     boolean move(OperatorCommand.MoveVolume move) {
-        var to = new NodeId("n" + move.node());
+        return move(move.volume(), location(move.volume()), new NodeId("n" + move.node()), move.interrupted());
+    }
+
+    boolean move(String name, Optional<NodeId> from, NodeId to, boolean interrupted) {
         var id = world.leader.newId();
-        var from = location(move.volume());
         if (from.isEmpty()
-                || isLost(move.volume(), from.get())
+                || isLost(name, from.get())
                 || !apply(VolumeOperations.beginMove(
-                        world.leader.withPendingRequests(), move.volume(), from.get(), to, id, world.now))) {
+                        world.leader.withPendingRequests(), name, from.get(), to, id, world.now))) {
             return false;
         }
-        if (move.interrupted()) {
-            return true;
-        }
+        return interrupted || finish(id, from.get(), volume -> model.moved(world, volume, from.get(), to));
+    }
+
+    /** The tasks give up the data on {@code from}. If no location is recorded, the target's copy becomes the first. */
+    boolean useExisting(String name, Optional<NodeId> from, NodeId to) {
+        var id = world.leader.newId();
+        var state = world.leader.withPendingRequests();
+        Outcome begun = from.map(source -> VolumeOperations.beginSwitch(state, name, source, to, id, world.now))
+                .orElseGet(() -> VolumeOperations.beginImport(state, name, to, id, world.now));
+        return apply(begun) && finish(id, from.orElse(to), model::forgotten);
+    }
+
+    private boolean finish(String id, NodeId from, Consumer<String> beforeCommit) {
         for (int i = 0; i < STEPS_UNTIL_STOPPED; i++) {
             world.settle(STEP);
             var volumes = VolumeOperations.of(world.state, id);
-            if (!world.down(from.get())
-                    && VolumeOperations.stopping(world.state, id).isEmpty()
-                    && !volumes.isEmpty()) {
-                volumes.forEach(volume -> model.moved(world, volume.name(), from.get(), to));
+            if (!world.down(from) && VolumeOperations.stopping(world.state, id).isEmpty() && !volumes.isEmpty()) {
+                volumes.forEach(volume -> beforeCommit.accept(volume.name()));
                 Violation.unless(apply(VolumeOperations.commit(world.state, id)), "a finished move is refused");
                 world.coverage.count("volume moved");
                 return true;

@@ -63,6 +63,18 @@ class OperatorTest {
         }
     }
 
+    @Test
+    @Timeout(value = 4, unit = TimeUnit.HOURS)
+    void theFirstSuggestedCommandIsAcceptedAndKeepsTheData() {
+        long seeds = Math.ceilDiv(SimulationTest.seeds(SEEDS).count(), 20);
+        Coverage coverage = new ScriptRunner<OperatorCommand>(OperatorScript::of, OperatorScenario::runAndObey)
+                .assertAllPass(SimulationTest.seeds(SEEDS).limit(seeds));
+        if (seeds >= 200) {
+            assertThat(coverage.counted())
+                    .containsKeys("advice followed: node update", "advice followed: volume promote");
+        }
+    }
+
     private static List<OperatorCommand> interruptedScript(long seed) {
         List<OperatorCommand> script = OperatorScript.of(seed);
         return script.subList(0, new SplittableRandom(seed * 107).nextInt(script.size() / 3, script.size()) + 1);

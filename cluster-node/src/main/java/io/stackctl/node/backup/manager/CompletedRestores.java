@@ -52,9 +52,11 @@ final class CompletedRestores {
                 keptVolumes.computeIfAbsent(node, _ -> new ArrayList<>()).add(kept);
             }
         }
-        keptVolumes.forEach(
-                (node, volumes) -> lines.add("The previous data is kept until you run: stackctl volume rm --node "
-                        + node + " " + String.join(" ", volumes)));
+        keptVolumes.forEach((node, volumes) -> {
+            lines.add("To find the previous data, run: stackctl volume inspect " + String.join(" ", volumes));
+            lines.add("The previous data is kept until you run: stackctl volume rm --node " + node + " "
+                    + String.join(" ", volumes));
+        });
         return lines;
     }
 }

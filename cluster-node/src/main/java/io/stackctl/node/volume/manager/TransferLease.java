@@ -69,6 +69,20 @@ final class TransferLease implements AbortCheck, AutoCloseable {
      * @param nonEmptyVolumes the volumes that have data on the target
      */
     void begin(Optional<NodeId> source, Set<String> nonEmptyVolumes) throws StatusException, InterruptedException {
+        begin(source, nonEmptyVolumes, VolumeOperations::beginMove);
+    }
+
+    /** Like {@link #begin}, for a switch to the copies that the target already has. */
+    void beginSwitch(Optional<NodeId> source) throws StatusException, InterruptedException {
+        begin(source, Set.copyOf(volumes), VolumeOperations::beginSwitch);
+    }
+
+    private interface Relocation {
+        Outcome begin(ClusterState state, String name, NodeId from, NodeId to, String id, Instant now);
+    }
+
+    private void begin(Optional<NodeId> source, Set<String> nonEmptyVolumes, Relocation relocation)
+            throws StatusException, InterruptedException {
         if (source.isPresent()) {
             new SuccessorImages(publisher.state(), nodes, target, client).confirm(volumes, source.get());
         }
@@ -78,7 +92,7 @@ final class TransferLease implements AbortCheck, AutoCloseable {
         apply(
                 "begin",
                 (state, now) -> retireExistingCopies(
-                        source.map(from -> VolumeOperations.beginMove(state, name, from, target, id, now))
+                        source.map(from -> relocation.begin(state, name, from, target, id, now))
                                 .orElseGet(() -> VolumeOperations.beginImport(state, name, target, id, now)),
                         state,
                         nonEmptyVolumes));

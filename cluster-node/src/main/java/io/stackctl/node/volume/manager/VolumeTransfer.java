@@ -31,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -199,7 +198,7 @@ record VolumeTransfer(
             pullImages(volumes, from.get(), to);
         }
         try (var lease = new TransferLease(publisher, loop, nodes, client, to, volumes)) {
-            lease.begin(from, Set.copyOf(volumes));
+            lease.beginSwitch(from);
             reportGroup(volumes);
             if (from.isPresent() && isOtherHost(state, from.get(), to) && !hasDisappeared(state, volumes, from.get())) {
                 client.warn("the services will no longer see the data on node " + VolumeReasons.name(state, from.get())
@@ -249,6 +248,11 @@ record VolumeTransfer(
     private void copy(MoveVolumeRequest request, NodeId from, NodeId to, List<String> volumes)
             throws StatusException, InterruptedException {
         var state = publisher.state();
+        // This comes first, because the refusal of a target with data suggests --replace.
+        Optional<String> ownCopy = VolumeOperations.ownCopyOnTarget(state, request.getName(), from, to);
+        if (ownCopy.isPresent()) {
+            throw Refusals.refused(ownCopy.get());
+        }
         var target = NodeCopies.query(state, nodes, to, volumes, false, client);
         // The cluster chose such a target, so an old copy there is set aside instead of blocking the move.
         boolean setsAside = request.getTo().isEmpty()
