@@ -221,7 +221,7 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
         return values(tags, key).findFirst().orElse("");
     }
 
-    private static Stream<String> values(List<String> tags, String key) {
+    static Stream<String> values(List<String> tags, String key) {
         return tags.stream().filter(tag -> tag.startsWith(key + "=")).map(tag -> tag.substring(key.length() + 1));
     }
 }

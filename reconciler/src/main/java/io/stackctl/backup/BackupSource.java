@@ -100,6 +100,7 @@ public record BackupSource(
             tags.add(BackupSnapshot.tag("node", VolumeReasons.name(state, id)));
             tags.add(BackupSnapshot.tag("node-id", id.value()));
         });
+        tags.addAll(RetentionGrace.tags(this));
         if (manual) {
             tags.add(BackupSnapshot.MANUAL);
         }

@@ -12,6 +12,7 @@ import java.time.temporal.IsoFields;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -31,10 +32,10 @@ public final class Retention {
      */
     public static List<BackupSnapshot> expired(
             ClusterState state, String repository, List<BackupSnapshot> snapshots, Instant now) {
-        var policies = new TreeMap<String, List<BackupPolicy>>();
+        var jobs = new TreeMap<String, BackupJob>();
         for (var job : BackupJob.all(state)) {
             if (job.repository().equals(repository) && job.source().obstacle().isEmpty()) {
-                job.source().subjects().forEach(subject -> policies.put(subject.key(), job.policies()));
+                job.source().subjects().forEach(subject -> jobs.put(subject.key(), job));
             }
         }
         // Ignore snapshots dated in the future: they would count as the newest and make valid snapshots expire.
@@ -63,7 +64,9 @@ public final class Retention {
                 }
             }
         }
-        series.forEach((subject, newestFirst) -> kept(newestFirst, policies.getOrDefault(subject, List.of()))
+        series.forEach((subject, newestFirst) -> Optional.ofNullable(jobs.get(subject))
+                .map(job -> kept(newestFirst, job, now))
+                .orElse(newestFirst)
                 .forEach(snapshot -> kept.add(snapshot.id())));
         state.volumes().forEach(volume -> volume.restores().forEach(restore -> kept.add(restore.snapshot())));
         // The policy of a service without a spec may retain more than those of the volume's other services.
@@ -77,11 +80,12 @@ public final class Retention {
                 .toList();
     }
 
-    private static List<BackupSnapshot> kept(List<BackupSnapshot> newestFirst, List<BackupPolicy> policies) {
+    private static List<BackupSnapshot> kept(List<BackupSnapshot> newestFirst, BackupJob job, Instant now) {
+        List<BackupPolicy> policies = job.policies();
         if (policies.isEmpty()) {
             return newestFirst;
         }
-        var kept = new ArrayList<BackupSnapshot>();
+        var kept = new ArrayList<>(RetentionGrace.kept(newestFirst, job.source(), now));
         newestFirst.stream().filter(snapshot -> !snapshot.live()).findFirst().ifPresent(kept::add);
         for (var policy : policies) {
             policy.keep().forEach((period, count) -> {

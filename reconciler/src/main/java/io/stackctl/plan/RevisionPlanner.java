@@ -18,6 +18,7 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.standby.StandbyRemovals;
+import io.stackctl.storage.BackupRemovals;
 import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -235,6 +236,7 @@ final class RevisionPlanner {
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
         var warnings = new ArrayList<>(RollbackWarnings.of(draft, stack, target));
         warnings.addAll(StandbyRemovals.warnings(state, draft.changes));
+        warnings.addAll(BackupRemovals.warnings(state, draft.changes));
         warnings.addAll(ServiceWarnings.restoredSecrets(draft));
         warnings.addAll(unrestored);
         KeptLabels.warning(state, target).ifPresent(warnings::add);

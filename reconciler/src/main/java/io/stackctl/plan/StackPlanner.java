@@ -14,6 +14,7 @@ import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.standby.StandbyRemovals;
+import io.stackctl.storage.BackupRemovals;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -212,6 +213,7 @@ public final class StackPlanner {
         ServiceWarnings.otherProject(draft).ifPresent(warnings::add);
         warnings.addAll(StandbyWarnings.of(draft, after));
         warnings.addAll(StandbyRemovals.warnings(draft.state(), draft.changes));
+        warnings.addAll(BackupRemovals.warnings(draft.state(), draft.changes));
         warnings.addAll(recurringWarnings(draft, after, placement));
         return warnings;
     }

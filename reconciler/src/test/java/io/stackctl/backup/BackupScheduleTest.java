@@ -31,6 +31,8 @@ import io.stackctl.spec.NewService;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.backup.BackupPolicy;
 import io.stackctl.spec.backup.PolicyLabel;
+import io.stackctl.standby.OnlyCopies;
+import io.stackctl.storage.BackupRemovals;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,6 +120,111 @@ class BackupScheduleTest {
         assertThat(expired(all)).containsExactly(at(-20));
         state = production;
         assertThat(expired(all)).containsExactly(at(-50));
+    }
+
+    @Test
+    void aRetentionWhoseKeyVanishedDeletesNothingForAWeekAfterTheNextBackup() {
+        int week = 7 * 24 * 60;
+        repository("offsite", Optional.of("schedule=@hourly; keep-last=1"));
+        deploy(Map.of("data", "schedule=@hourly; keep-last=100"));
+        var all = new ArrayList<>(List.of(snapshot(-50), snapshot(-40)));
+        deploy(Map.of());
+        assertThat(Retention.expired(state, "offsite", all, at(5 * week))).isEmpty();
+
+        all.addAll(List.of(snapshot(10), snapshot(20), snapshot(30)));
+        assertThat(Retention.expired(state, "offsite", all, at(week + 9))).isEmpty();
+        all.removeAll(Retention.expired(state, "offsite", all, at(week + 10)));
+        assertThat(all).map(BackupSnapshot::time).containsExactly(at(10), at(30));
+        assertThat(Retention.expired(state, "offsite", all, at(week + 11)))
+                .map(BackupSnapshot::time)
+                .containsExactly(at(10));
+    }
+
+    @Test
+    void aMissingPeriodWaitsButALoweredCountAppliesAtOnce() {
+        repository("offsite", Optional.empty());
+        deploy(Map.of("data", "schedule=@hourly; keep-last=2; keep-hourly=9"));
+        var all = List.of(snapshot(-300), snapshot(-200), snapshot(-100));
+
+        assertThat(warningsOfDeploy(Map.of("data", "schedule=@hourly; keep-last=2")))
+                .singleElement()
+                .asString()
+                .contains("volume data no longer keeps its backups for last:2 hourly:9", "after a week");
+        assertThat(expired(all)).isEmpty();
+        assertThat(warningsOfDeploy(Map.of("data", "schedule=@hourly; keep-last=1")))
+                .singleElement()
+                .asString()
+                .contains("the next prune deletes");
+        assertThat(expired(all)).containsExactly(at(-200), at(-300));
+    }
+
+    @Test
+    void backupsThatRecordNoRetentionWaitBeforeADefaultApplies() {
+        repository("offsite", Optional.of("schedule=@hourly; keep-last=1"));
+        deploy(Map.of());
+        var released = List.of(snapshot(-50), snapshot(-40)).stream()
+                .map(snapshot -> new BackupSnapshot(
+                        "offsite",
+                        snapshot.id(),
+                        snapshot.time(),
+                        snapshot.subjects(),
+                        snapshot.tags().stream()
+                                .filter(tag -> !tag.startsWith("keep="))
+                                .toList()))
+                .toList();
+
+        assertThat(expired(released)).isEmpty();
+        deploy(Map.of("data", "schedule=@hourly; keep-last=1"));
+        assertThat(expired(released)).containsExactly(at(-50));
+    }
+
+    @Test
+    void onlyAChangeThatLosesABackupIsAnnounced() {
+        repository("near", Optional.empty());
+        repository("offsite", Optional.of("schedule=@daily"));
+        deploy(Map.of("data", "schedule=@hourly"));
+
+        assertThat(warningsOfDeploy(Map.of("data", "schedule=@daily"))).isEmpty();
+        assertThat(warningsOfDeploy(Map.of("data", "schedule=@daily; repository=near")))
+                .containsExactly("volume data is no longer backed up to offsite");
+        assertThat(warningsOfDeploy(Map.of()))
+                .singleElement()
+                .asString()
+                .contains("volume data loses its backup policy", "the default schedule applies");
+        assertThat(warningsOfDeploy(Map.of("wal", "schedule=@daily"))).isEmpty();
+    }
+
+    @Test
+    void removingANodeNamesOnlyTheVolumesOnItsDisk() {
+        deploy(Map.of());
+
+        assertThat(OnlyCopies.removalWarning(state, NODE).orElseThrow()).contains("only copy of volumes data, wal.");
+        assertThat(OnlyCopies.removalWarning(state, new NodeId("other"))).isEmpty();
+    }
+
+    @Test
+    void aDroppedDumpIsAnnounced() {
+        deploy(Map.of());
+        var service = service("s", "db");
+        var plain = state.spec(service);
+        state = state.with(new Change.PutSpec(
+                service.spec(),
+                plain.withLabels(new TreeMap<>(Map.of(BackupPolicy.DUMP_LABEL, "schedule=@daily; command=dump")))));
+
+        assertThat(BackupRemovals.warnings(
+                        state, List.of(new Change.PutSpec(service.spec(), plain), new Change.PutService(service))))
+                .singleElement()
+                .asString()
+                .startsWith("the dump of service db is no longer taken");
+    }
+
+    private List<String> warningsOfDeploy(Map<String, String> policies) {
+        var before = state;
+        deploy(policies);
+        var service = service("s", "db");
+        return BackupRemovals.warnings(
+                before,
+                List.of(new Change.PutSpec(service.spec(), state.spec(service)), new Change.PutService(service)));
     }
 
     @Test

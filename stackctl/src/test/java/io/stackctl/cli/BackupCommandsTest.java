@@ -253,6 +253,16 @@ class BackupCommandsTest {
     }
 
     @Test
+    void removingARepositoryWarnsOnlyIfBackupsEnd() {
+        repository();
+        assertThat(run(0, "backup repository rm far").err()).contains("far was the last writable repository");
+
+        backups.overview.addRepositories(
+                backups.overview.getRepositories(0).toBuilder().setName("near"));
+        assertThat(run(0, "backup repository rm far").err()).isEmpty();
+    }
+
+    @Test
     void optionsReachTheManager() {
         assertThat(run(0, "backup restore demo --dry-run").out()).contains("working");
         run(0, "backup restore demo --id ab --repository far --cluster c --from old --node self --as staging -d");

@@ -58,6 +58,8 @@ import io.stackctl.wire.proto.Problem;
 import io.stackctl.wire.proto.ProblemKind;
 import io.stackctl.wire.proto.RemoveContentsReply;
 import io.stackctl.wire.proto.RemoveContentsRequest;
+import io.stackctl.wire.proto.RemoveNodeReply;
+import io.stackctl.wire.proto.RemoveNodeRequest;
 import io.stackctl.wire.proto.RemoveStacksReply;
 import io.stackctl.wire.proto.RemoveStacksRequest;
 import io.stackctl.wire.proto.RemovedContentMessage;
@@ -377,6 +379,11 @@ public final class FakeCluster implements AutoCloseable {
                     .setName("front")
                     .setDriver("overlay");
             respond(to, ListNetworksReply.newBuilder().addNetworks(network).build());
+        }
+
+        @Override
+        public void removeNode(RemoveNodeRequest request, StreamObserver<RemoveNodeReply> to) {
+            respond(to, RemoveNodeReply.newBuilder().setId(request.getNode()).build());
         }
 
         @Override

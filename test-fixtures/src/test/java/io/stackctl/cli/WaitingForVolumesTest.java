@@ -93,6 +93,31 @@ class WaitingForVolumesTest {
     }
 
     @Test
+    void aDrainWithoutWaitingNamesTheOnlyCopyAndSuggestsNoImpossibleMove() {
+        String drain =
+                "node update --availability drain " + run("node ls -q").out().strip();
+        assertThat(run(drain).err()).isEmpty();
+        assertThat(run(drain.replace("drain", "active")).code()).isZero();
+        deploy();
+
+        var drained = run(drain);
+
+        assertThat(drained.code()).isZero();
+        assertThat(drained.err())
+                .contains("has the only copy of volume shop_data.")
+                .doesNotContain("volume move");
+    }
+
+    @Test
+    void aPromptNamesTheClusterAndAnEmptySelectionIsPointedOut() {
+        deploy();
+
+        assertThat(run("rm --volumes shop").err()).contains("This affects the cluster at unix://");
+        assertThat(ProcessRun.of(cluster, "--context", "", "ls").err()).contains("--context is empty");
+        assertThat(run("ls").err()).isEmpty();
+    }
+
+    @Test
     void failoverIsOffUntilItIsSwitchedOnAndDoctorAdvisesAgainstIt() throws Exception {
         assertThat(waitsForVolumes()).isTrue();
         assertThat(run("swarm update --volume-failover=true").code()).isZero();

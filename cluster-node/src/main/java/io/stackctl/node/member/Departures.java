@@ -89,7 +89,7 @@ public final class Departures implements AutoCloseable {
      * @param grace the stop grace period for containers
      * @param force do not fail if cleanup is incomplete; the daemon keeps retrying, or gives up if {@code isRetry} is
      *     also set
-     * @return warnings about what was not removed
+     * @return warnings about what was not removed, including volumes
      * @throws StatusException if cleanup is incomplete
      */
     public List<String> finish(Duration grace, boolean force, boolean isRetry) throws StoreException, StatusException {
@@ -111,7 +111,7 @@ public final class Departures implements AutoCloseable {
                     + "add --force to skip the remaining cleanup");
         }
         var warnings = leftovers.isEmpty()
-                ? List.<String>of()
+                ? node.volumesWarning().stream().toList()
                 : List.of(
                         text(leftovers) + ". Cleanup was skipped; finish it manually: " + node.manualCleanupCommand());
         end(node);

@@ -3,6 +3,7 @@ package io.stackctl.node.member;
 import io.stackctl.node.dataplane.rules.Firewall;
 import io.stackctl.node.dataplane.tunnel.Tunnels;
 import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -32,6 +33,7 @@ record FormerNode(
         Function<Owner, ContainerRuntime> engines,
         Departure departure,
         Optional<NodeIdentity> identity) {
+    private static final int MAX_LISTED_VOLUMES = 20;
 
     /** Returns empty if no departure is recorded. */
     static Optional<FormerNode> find(NodeConfig config, Function<Owner, ContainerRuntime> engines)
@@ -86,6 +88,34 @@ record FormerNode(
             return List.of("the nftables table (" + failure.getMessage() + ")");
         } catch (RuntimeFailure failure) {
             return List.of(failure.text() + "; this node's containers may still be running");
+        }
+    }
+
+    /** Names the volumes that stay on the host. A worker cannot know which of them another node also has. */
+    Optional<String> volumesWarning() {
+        List<String> names = identity.map(this::localVolumes).orElse(List.of());
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("these volumes stay on this host, which may have their only copy: "
+                + String.join(", ", names.stream().limit(MAX_LISTED_VOLUMES).toList())
+                + (names.size() > MAX_LISTED_VOLUMES ? " and " + (names.size() - MAX_LISTED_VOLUMES) + " more" : "")
+                + ". Keep its disk until you are sure that you no longer need them");
+    }
+
+    private List<String> localVolumes(NodeIdentity node) {
+        try (var runtime = engines.apply(new Owner(node.cluster(), node.node()))) {
+            Optional<EngineVolumes> volumes = runtime.volumes();
+            return volumes.isEmpty()
+                    ? List.of()
+                    : volumes.get().list().stream()
+                            .filter(EngineVolumes.Volume::onNodeDisk)
+                            .map(EngineVolumes.Volume::name)
+                            .sorted()
+                            .toList();
+        } catch (RuntimeFailure _) {
+            // The cleanup reports an engine that does not respond.
+            return List.of();
         }
     }
 

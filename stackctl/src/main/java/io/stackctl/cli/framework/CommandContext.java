@@ -11,10 +11,12 @@ import io.stackctl.wire.PastedSecrets;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** A command's access to its environment: the terminal, variables, the clock and the daemon. */
 public record CommandContext(
@@ -83,10 +85,28 @@ public record CommandContext(
     }
 
     private ClusterClient open(Failover failover) throws CommandException, ClusterException, InterruptedException {
+        if (hasEmptySelection()) {
+            printNotice("WARNING: --host or --context is empty, so this command uses " + describeCluster());
+        }
         var target = new ClusterTarget(
                 hosts(), contextName().map(contexts()::managersFile), failover, environment, this::printNotice);
         var client = connector.connectTo(target).withWaitNotices(this::printNotice);
         return globals.stale ? client.withStaleReads(this::printNotice) : client;
+    }
+
+    /** An unset shell variable produces such a command line. It is accepted, because scripts may rely on the default. */
+    private boolean hasEmptySelection() {
+        return globals.host.isEmpty()
+                && globals.context.isEmpty()
+                && Stream.of("-H", "--host", "--context")
+                        .anyMatch(option -> arguments.contains(option + "=")
+                                || Collections.indexOfSubList(arguments, List.of(option, "")) >= 0);
+    }
+
+    /** Names the selected cluster for a message. */
+    public String describeCluster() throws CommandException {
+        return "the cluster at " + host()
+                + contextName().map(name -> " (context " + name + ")").orElse("");
     }
 
     public HostAddress host() throws CommandException {

@@ -20,8 +20,13 @@ public final class Confirmation {
         require(context, text);
     }
 
-    /** Prints the text, reads a line from stdin, and fails unless that is yes. */
+    /** Prints the text and names the cluster, reads a line from stdin, and fails unless that is yes. */
     public static void require(CommandContext context, String text) throws CommandException {
+        ask(context, text + "\nThis affects " + context.describeCluster() + ".");
+    }
+
+    /** Like {@link #require}, for a command that names its own hosts and so may not affect the selected cluster. */
+    public static void ask(CommandContext context, String text) throws CommandException {
         context.printNotice(text);
         context.terminal().err().print("Are you sure you want to continue? [y/N] ");
         context.terminal().flush();

@@ -23,7 +23,7 @@ public final class PlanOptions {
     boolean approve(CommandContext context, List<String> plan) throws CommandException {
         plan.forEach(context::printLine);
         if (!dryRun && !yes) {
-            Confirmation.require(context, "");
+            Confirmation.ask(context, "");
         }
         return !dryRun;
     }

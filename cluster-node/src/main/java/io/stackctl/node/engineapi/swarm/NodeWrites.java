@@ -4,6 +4,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
+import io.stackctl.standby.OnlyCopies;
 import io.stackctl.wire.engine.EnumValues;
 import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
@@ -49,8 +50,16 @@ final class NodeWrites implements SwarmEndpoints.Group {
     }
 
     private ApiResponse remove(ApiRequest request, String nameOrId) throws ApiException, InterruptedException {
-        var node = NodeReads.find(cluster.state(), nameOrId);
-        changes.removeNode(node.id().value(), request.path().flag("force"));
+        var state = cluster.state();
+        var node = NodeReads.find(state, nameOrId);
+        boolean force = request.path().flag("force");
+        boolean isRemovable = node.role() == Node.Role.WORKER && node.status().state() != Node.State.READY;
+        Optional<String> warning = OnlyCopies.removalWarning(state, node.id());
+        if (!force && isRemovable && warning.isPresent()) {
+            // Docker's response has no field for a warning, so only a refusal reaches the user.
+            throw new ApiException(409, warning.get() + ". To remove the node anyway, add --force");
+        }
+        changes.removeNode(node.id().value(), force);
         return Bodies.empty(200);
     }
 }

@@ -28,7 +28,9 @@ public final class RemoveRepositoryCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
+            var before = client.backups().describe();
             client.backups().removeRepository(name);
+            RepositoryLoss.warning(before, name).ifPresent(warning -> context.printNotice("WARNING: " + warning));
         }
         context.printLine(name);
         return ExitCode.SUCCESS.number();

@@ -3,6 +3,7 @@ package io.stackctl.cli.commands.backup;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cluster.BackupRepository;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -39,10 +40,9 @@ public final class UpdateRepositoryCommand implements Callable<Integer> {
             throw CommandException.error("nothing to change; give an option such as --schedule or --read-only");
         }
         try (var client = context.connect()) {
-            var existing = client.backups()
-                    .describe()
-                    .repository(name)
-                    .orElseThrow(() -> CommandException.error("no such repository: " + name));
+            var before = client.backups().describe();
+            var existing =
+                    before.repository(name).orElseThrow(() -> CommandException.error("no such repository: " + name));
             client.backups()
                     .updateRepository(
                             name,
@@ -51,6 +51,9 @@ public final class UpdateRepositoryCommand implements Callable<Integer> {
                                     ? Optional.of(settings.policy(existing.defaultPolicy())
                                             .orElse(""))
                                     : Optional.empty());
+            if (mode.equals(Optional.of(BackupRepository.Mode.READ_ONLY))) {
+                RepositoryLoss.warning(before, name).ifPresent(warning -> context.printNotice("WARNING: " + warning));
+            }
         }
         context.printLine(name);
         return ExitCode.SUCCESS.number();

@@ -12,6 +12,14 @@ final class BackupChecks {
     private BackupChecks() {}
 
     static List<Finding> passed(BackupOverview backups, List<Problem> problems) {
+        boolean hasData = backups.coverage()
+                .filter(coverage -> !coverage.gaps().isEmpty())
+                .isPresent();
+        if (backups.repositories().isEmpty() && hasData) {
+            // Not a warning, because the data may be saved by other means.
+            return List.of(
+                    Finding.ok("backups", "not in use: the cluster has no repository, so it backs up no volume"));
+        }
         boolean failing = problems.stream()
                 .anyMatch(problem -> problem.kind().category() == ProblemKind.Category.BACKUP
                         && problem.severity() == Problem.Severity.CRITICAL);

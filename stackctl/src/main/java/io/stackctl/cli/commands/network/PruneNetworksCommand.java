@@ -80,7 +80,8 @@ public final class PruneNetworksCommand implements Callable<Integer> {
 
     private boolean confirmed() throws CommandException {
         context.print("WARNING! This will remove all networks that are not part of a stack and not used by any "
-                + "service.\nAre you sure you want to continue? [y/N] ");
+                + "service.\nThis affects " + context.describeCluster()
+                + ".\nAre you sure you want to continue? [y/N] ");
         context.terminal().flush();
         try {
             var line = new BufferedReader(

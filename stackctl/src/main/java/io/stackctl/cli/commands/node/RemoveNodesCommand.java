@@ -41,8 +41,10 @@ public final class RemoveNodesCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             for (var node : nodes) {
                 try {
+                    var warning = new StrandedVolumes(client, node).removalWarning();
                     client.swarm().remove(node, force);
                     context.printLine(node);
+                    warning.ifPresent(text -> context.printNotice("WARNING: " + text));
                 } catch (ClusterException refused) {
                     failures.add(refused.getMessage());
                 }

@@ -96,6 +96,11 @@ public final class UpdateNodeCommand implements Callable<Integer> {
             client.swarm().update(node, new SwarmClient.NodeUpdate(availability, role, labels, removeLabels, force));
             context.printLine(node);
             DrainWarnings.of(before).forEach(warning -> context.printNotice("WARNING: " + warning));
+            if (availability.equals(Optional.of(Node.Availability.DRAIN)) && !moveVolumes) {
+                new StrandedVolumes(client, node)
+                        .drainWarning(!wait)
+                        .ifPresent(warning -> context.printNotice("WARNING: " + warning));
+            }
             return (wait ? awaitDrained(client, before) : ExitCode.SUCCESS).number();
         }
     }

@@ -162,6 +162,15 @@ final class StandbyCommandsTest {
     }
 
     @Test
+    void aDrainAndARemovalNameTheVolumesThatHaveNoStandbyCopy() {
+        volume("plain", "web");
+        standby("data");
+
+        assertThat(run("node update --availability drain node-a").err()).contains("only copy of volume plain.");
+        assertThat(run("node rm --force node-a").err()).contains("only copy of volume plain.", "keep the disk");
+    }
+
+    @Test
     void aDrainMovesEachOtherGroupOnceAndContinuesAfterAFailure() {
         volume("broken", "cache");
         volume("uploads", "web");
