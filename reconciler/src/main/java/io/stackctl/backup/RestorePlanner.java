@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Plans {@code backup restore}: which snapshot replaces which volume copy, on which node. */
 public final class RestorePlanner {
@@ -97,6 +98,7 @@ public final class RestorePlanner {
         for (PlannedRestore planned : restores) {
             warnAboutOrigin(planned, planned.snapshotIn(snapshots).orElseThrow());
             warnIfUnmounted(planned.volume());
+            warnAboutOtherStacks(planned.volume());
         }
         return new Plan(restores, List.copyOf(warnings), List.copyOf(withoutBackup));
     }
@@ -349,6 +351,22 @@ public final class RestorePlanner {
         if (planned.restoresDeletedVolume(state, snapshot)) {
             warnings.add("backup " + snapshot.backupId() + " has the data from before volume "
                     + planned.restore().directory() + " was deleted or abandoned");
+        }
+    }
+
+    /** Names the stacks that lose their current data, unless the command itself names the only one. */
+    private void warnAboutOtherStacks(String volume) {
+        List<String> stacks = users.of(volume).stream()
+                .map(user -> BackupSource.stack(user.spec()))
+                .filter(stack -> !stack.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+        String named = options.asStack().orElse(options.target());
+        if (!stacks.stream().allMatch(stack -> (named + "_").startsWith(stack + "_")) || stacks.size() > 1) {
+            warnings.add("restoring volume " + volume + " replaces the data of "
+                    + stacks.stream().map(stack -> "stack " + stack).collect(Collectors.joining(" and "))
+                    + ", and stops the tasks that mount it: " + String.join(", ", users.names(volume)));
         }
     }
 

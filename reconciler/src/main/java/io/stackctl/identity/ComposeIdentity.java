@@ -7,14 +7,19 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.project.SharedNamespaces;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The names and labels by which programs know a project's container. They are the same for every task of a slot. */
 public final class ComposeIdentity {
     private static final int MAX_HOSTNAME_LENGTH = 63;
+    private static final Pattern REPLICA_SUFFIX = Pattern.compile("-([1-9][0-9]{0,8})$");
 
     private ComposeIdentity() {}
 
@@ -48,17 +53,36 @@ public final class ComposeIdentity {
         return generated.isPresent()
                 && (name.equals(generated.get())
                         || name.equals(asHostname(generated.get()))
-                        || isContainerName(spec, name));
+                        || chosenNames(spec).anyMatch(name::equals));
     }
 
-    private static boolean isContainerName(ServiceSpec spec, String name) {
+    /** Whether the name means a container of the service in any replica, including one that does not exist yet. */
+    public static boolean hasContainerNamed(ServiceSpec spec, String name) {
+        Matcher numbered = REPLICA_SUFFIX.matcher(name);
+        return isNamed(spec, new Slot.Replica(numbered.find() ? Integer.parseInt(numbered.group(1)) : 1), name);
+    }
+
+    /** The {@code container_name} of a project's service. */
+    public static Optional<String> containerName(ServiceSpec spec) {
+        return project(spec).map(_ -> spec.labels().get(ProjectLabels.CONTAINER_NAME));
+    }
+
+    /** The names of the first replica's container. Empty outside a project. */
+    public static List<String> names(ServiceSpec spec) {
+        return generatedName(spec, new Slot.Replica(1)).stream()
+                .flatMap(name -> Stream.concat(Stream.of(name, asHostname(name)), chosenNames(spec)))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> chosenNames(ServiceSpec spec) {
         if (spec.labels().containsKey(ProjectLabels.ORIGIN)) {
-            return name.equals(spec.labels().get(ProjectLabels.CONTAINER_NAME));
+            return containerName(spec).stream();
         }
         // Earlier clients kept the name only as an alias.
-        return !spec.name().endsWith("_" + name)
-                && spec.networks().stream()
-                        .anyMatch(attachment -> attachment.aliases().contains(name));
+        return spec.networks().stream()
+                .flatMap(attachment -> attachment.aliases().stream())
+                .filter(alias -> !spec.name().endsWith("_" + alias));
     }
 
     private static String asHostname(String name) {

@@ -37,6 +37,18 @@ public sealed interface Refusal {
         }
     }
 
+    /** A new stack would run the same program on the same data as another stack. */
+    record SecondInstance(String service, String volume, String otherService, String otherStack) implements Refusal {
+        @Override
+        public String message() {
+            return ("service \"%s\" would be a second instance on the data of stack \"%s\": its service \"%s\" writes volume %s"
+                            + " with the same image at the same path. For separate data, remove or change the volume's `name`;"
+                            + " to share the data, declare the volume `external`; to rename the stack, remove the old one first,"
+                            + " which keeps its volumes")
+                    .formatted(service, otherStack, otherService, volume);
+        }
+    }
+
     /** The object to create already exists. The first part of the message is Docker's. */
     record AlreadyExists(Subject subject, Optional<String> owner) implements Refusal {
         @Override

@@ -238,6 +238,7 @@ final class RevisionPlanner {
         warnings.addAll(StandbyRemovals.warnings(state, draft.changes));
         warnings.addAll(BackupRemovals.warnings(state, draft.changes));
         warnings.addAll(ServiceWarnings.restoredSecrets(draft));
+        warnings.addAll(OtherStacks.warnings(draft));
         warnings.addAll(unrestored);
         KeptLabels.warning(state, target).ifPresent(warnings::add);
         return plan(from, from + 1, warnings);

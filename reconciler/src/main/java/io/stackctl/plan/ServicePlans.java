@@ -55,6 +55,8 @@ public final class ServicePlans {
         var draft = draft(state, spec, Optional.empty(), allowPending, context);
         var references = references(draft);
         new ServicePlanner(draft, references).create(IngressNetwork.attachIfNeeded(draft, references.resolved(spec)));
+        // Docker's clients deploy a stack one service at a time.
+        OtherStacks.refuseSecondInstances(draft);
         return runChecks(draft);
     }
 

@@ -67,6 +67,9 @@ public final class StackPlanner {
         var services = new ServicePlanner(draft, references);
         services.plan();
         ColocationPlanner.plan(draft, services);
+        if (draft.stack().isEmpty()) {
+            OtherStacks.refuseSecondInstances(draft);
+        }
         ServiceChecks.run(draft);
         if (!draft.refusals.isEmpty()) {
             return new Planned.Refused(draft.refusals);
@@ -226,6 +229,7 @@ public final class StackPlanner {
         warnings.addAll(HostAddressWarnings.of(draft));
         warnings.addAll(PlacementWarnings.of(draft, after));
         warnings.addAll(ColocationCheck.warnings(draft, after));
+        warnings.addAll(OtherStacks.warnings(draft));
         warnings.addAll(VolumeSharing.warnings(draft, placement.volumes()));
         for (var spec : draft.spec().services()) {
             if (spec.schedule().isPresent() && spec.mode() instanceof Mode.ReplicatedJob job && job.completions() > 1) {

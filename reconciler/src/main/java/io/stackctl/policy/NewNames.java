@@ -5,6 +5,7 @@ import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
+import io.stackctl.identity.ComposeIdentity;
 import io.stackctl.policy.Permission.Kind;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
@@ -54,6 +55,30 @@ record NewNames(Ownership before) {
                 .filter(source -> !isNew(services(), source))
                 .isPresent();
         return derived ? List.of() : checkPrefix(Violation.SERVICES, name);
+    }
+
+    /** Checks the names by which clients find a project's container. A name that the service already has stays usable. */
+    List<Violation> checkContainerNames(ServiceSpec spec) {
+        return ComposeIdentity.names(spec).stream()
+                .filter(name -> specs(before.state().services().values().filter(before::owns))
+                        .noneMatch(
+                                own -> own.name().equals(spec.name()) && ComposeIdentity.hasContainerNamed(own, name)))
+                .flatMap(this::outsideClaims)
+                .map(needed -> new Violation(Violation.SERVICES, spec.name(), "container_name", "", needed))
+                .toList();
+    }
+
+    private Stream<Permission> outsideClaims(String containerName) {
+        return Stream.concat(
+                specs(before.outsideServices())
+                        .filter(other -> ComposeIdentity.hasContainerNamed(other, containerName))
+                        .map(other -> new Permission(Kind.SERVICE, other.name())),
+                before.outsideStackOf(containerName).map(stack -> new Permission(Kind.PREFIX, stack)).stream());
+    }
+
+    private Stream<ServiceSpec> specs(Stream<Service> services) {
+        return services.filter(service -> !service.removing())
+                .flatMap(service -> before.state().specs().get(service.spec()).stream());
     }
 
     /** Checks a name as if the object did not exist yet. */

@@ -87,6 +87,7 @@ public final class SpecPolicy {
                     .ifPresent(spec -> {
                         target.addAll(violations(earlier, ownership, spec));
                         target.addAll(names.check(spec));
+                        target.addAll(names.checkContainerNames(spec));
                     });
         }
         // A pre-deploy job copies its service's settings. Report such a violation only for the service, which the user

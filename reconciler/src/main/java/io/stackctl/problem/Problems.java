@@ -54,6 +54,7 @@ public final class Problems {
         cache.checkOthers(state, service -> {
             int before = found.unresolved.size();
             VolumeProblems.findWaits(state, service, found);
+            ForeignWriterProblems.find(state, service, found);
             TaskProblems.find(state, now, service, found);
             return found.unresolved.size() == before;
         });

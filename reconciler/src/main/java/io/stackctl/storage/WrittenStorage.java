@@ -41,9 +41,11 @@ public record WrittenStorage(String name, boolean local) {
     }
 
     public static Optional<WrittenStorage> of(ServiceSpec spec, MountSpec mount, Slot slot) {
-        if (mount.readOnly()) {
-            return Optional.empty();
-        }
+        return mount.readOnly() ? Optional.empty() : behind(spec, mount, slot);
+    }
+
+    /** The storage that the mount would write if it were writable. */
+    static Optional<WrittenStorage> behind(ServiceSpec spec, MountSpec mount, Slot slot) {
         if (mount instanceof MountSpec.Bind bind
                 && !SYSTEM_PATHS.matcher(bind.source()).matches()) {
             return Optional.of(new WrittenStorage(

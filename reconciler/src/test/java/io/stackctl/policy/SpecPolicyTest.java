@@ -19,6 +19,8 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLabels;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +87,36 @@ class SpecPolicyTest {
         changes.add(new Change.PutNetwork(PolicyExamples.network("shop", "shop_new")));
 
         assertThat(needs(STATE, changes)).isEmpty();
+    }
+
+    private static ServiceSpec named(String stack, String containerName) {
+        var spec = Records.with(
+                Records.with(WEB, "name", stack + "_store"),
+                "container.labels",
+                PolicyExamples.map(Namespace.LABEL, stack));
+        var labels = PolicyExamples.map(
+                Namespace.LABEL, stack, ProjectLabels.ORIGIN, "here", ProjectLabels.CONTAINER_NAME, containerName);
+        return ProjectLifecycle.withLifecycleLabel(Records.with(spec, "labels", labels), false);
+    }
+
+    @Test
+    void theContainerNameOfAnotherStackCannotBeCaptured() {
+        var state = STATE.with(put("bank", named("bank", "db")));
+
+        assertThat(needs(state, put("shop", named("shop", "db")))).containsExactly("service=bank_store");
+        assertThat(needs(state, put("shop", named("shop", "bank-store-2")))).containsExactly("service=bank_store");
+        assertThat(needs(state, put("shop", named("shop", "bank_cache")))).containsExactly("prefix=bank");
+        assertThat(needs(state, put("shop", named("shop", "db")), "service=bank_store"))
+                .isEmpty();
+        assertThat(needs(state, put("shop", named("shop", "shop-db")))).isEmpty();
+    }
+
+    @Test
+    void aServiceKeepsTheContainerNameThatItAlreadyHas() {
+        var state = STATE.with(put("shop", named("shop", "db"))).with(put("bank", named("bank", "db")));
+
+        assertThat(needs(state, put("shop", Records.with(named("shop", "db"), "container.image", "nginx:2"), 2)))
+                .isEmpty();
     }
 
     @Test

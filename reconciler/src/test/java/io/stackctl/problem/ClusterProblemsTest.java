@@ -12,10 +12,13 @@ import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.cluster.Workload;
+import io.stackctl.cluster.reason.ForeignWriter;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.plan.Deploys;
+import io.stackctl.plan.Specs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +59,21 @@ class ClusterProblemsTest {
 
     private static Grant viewer(String stacks) {
         return new Grant(Grant.Role.VIEW, List.of(stacks), List.of());
+    }
+
+    @Test
+    void aForeignWriterThatATaskReportsIsAProblemOfItsStack() {
+        var cluster = new Deploys("n1");
+        cluster.deploy(Specs.stack("shop", Specs.service("shop_db", "shop_default")));
+        cluster.settle();
+        Task task = cluster.state().tasks().values().findFirst().orElseThrow();
+        var warning = new ForeignWriter("shop-db-1", "shop_data").warning();
+        cluster.change(new Change.PutTask(task.reporting(task.status().withTypedWarnings(List.of(warning)))));
+
+        assertThat(Problems.of(cluster.state(), NOW).visibleTo(viewer("shop")))
+                .filteredOn(problem -> problem.kind() == ProblemKind.VOLUME_CONFLICT)
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.message()).contains("shop-db-1", "shop_data"));
     }
 
     @Test

@@ -19,20 +19,27 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.BackupCommands;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Namespace;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeScheduler;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -65,6 +72,37 @@ class RestoreTest {
 
         lose("n0");
         assertThat(planned("a_logs", Optional.empty())).containsExactly("a_data n1", "a_logs n1", "a_uploads n1");
+    }
+
+    @Test
+    void thePlanNamesEveryStackWhoseDataItReplaces() throws RestoreRefusal {
+        deployAndBackUp("db good:1 replicas=1 volume=data");
+        var options = new RestorePlanner.Options("a", Optional.empty(), Optional.empty(), false);
+        assertThat(RestorePlanner.plan(world.state, backups.snapshots, options).warnings())
+                .noneMatch(warning -> warning.contains("replaces the data of"));
+
+        var database =
+                world.state.spec(world.state.services().values().findFirst().orElseThrow());
+        var other = SpecBuilder.service("b_db").build().withLabels(Immutable.sorted(Map.of(Namespace.LABEL, "b")));
+        other = other.withContainer(
+                other.container().withMounts(database.container().mounts()));
+        var service = new Service(
+                new ServiceId("b_db"),
+                Optional.empty(),
+                other.name(),
+                SpecVersion.FIRST,
+                Optional.empty(),
+                Progress.SETTLED,
+                List.of(),
+                world.now,
+                world.now,
+                false);
+        var shared =
+                world.state.with(List.of(new Change.PutSpec(service.spec(), other), new Change.PutService(service)));
+
+        assertThat(RestorePlanner.plan(shared, backups.snapshots, options).warnings())
+                .contains(
+                        "restoring volume a_data replaces the data of stack a and stack b, and stops the tasks that mount it: a_db, b_db");
     }
 
     @Test

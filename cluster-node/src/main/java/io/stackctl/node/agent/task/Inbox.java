@@ -85,4 +85,9 @@ public final class Inbox {
         signaled = false;
         return instructions;
     }
+
+    /** Returns whether a signal arrived in time, and leaves it for {@link #await}. */
+    synchronized boolean awaitSignal(Duration timeout) throws InterruptedException {
+        return Deadline.after(timeout).await(this, () -> signaled);
+    }
 }

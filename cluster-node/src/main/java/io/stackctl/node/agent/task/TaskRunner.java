@@ -49,6 +49,7 @@ public final class TaskRunner implements Runnable {
     private final StartQueue queue;
     private final TaskHooks hooks;
     private final TaskVolumes volumes;
+    private final ForeignWriterWatch foreignWriters;
     private final ManualStop manualStop;
     private final boolean newOnNode;
     private boolean adopted;
@@ -83,6 +84,7 @@ public final class TaskRunner implements Runnable {
         this.tracker = new TaskStatusTracker(context.clock(), this::report, recorded);
         this.queue = new StartQueue(context, inbox, tracker);
         this.volumes = new TaskVolumes(context, tracker);
+        this.foreignWriters = new ForeignWriterWatch(tracker);
         this.retries = new EngineRetries(context, tracker, taskContainer.stopper(), outage);
         this.runningCheck = new RunningContainerCheck(context, inbox, tracker, taskContainer, hooks, retries);
     }
@@ -135,7 +137,7 @@ public final class TaskRunner implements Runnable {
     private void runUntilRemoved() throws InterruptedException {
         Optional<Duration> timeout = Optional.empty();
         while (true) {
-            switch (attemptStep(inbox.await(timeout))) {
+            switch (attemptStep(awaitStep(timeout))) {
                 case NextStep.Now _ -> inbox.signal();
                 case NextStep.OnSignal next -> timeout = next.timeout();
                 case NextStep.Never _ -> {
@@ -144,6 +146,25 @@ public final class TaskRunner implements Runnable {
                 }
             }
         }
+    }
+
+    /** Looks for foreign writers while it waits, because the engine's events about them do not reach this runner. */
+    private Instructions awaitStep(Optional<Duration> timeout) throws InterruptedException {
+        Duration interval = ForeignWriterWatch.INTERVAL;
+        Optional<Duration> left = timeout;
+        while (pollForeignWriters()
+                && left.map(time -> time.compareTo(interval) > 0).orElse(true)
+                && !inbox.awaitSignal(interval)) {
+            left = left.map(time -> time.minus(interval));
+        }
+        return inbox.await(left);
+    }
+
+    private boolean pollForeignWriters() {
+        return foreignWriters.poll(
+                inbox.instructions().assignment(),
+                context.runtime().volumes(),
+                context.leases().clock().uptime());
     }
 
     private NextStep attemptStep(Instructions instructions) throws InterruptedException {

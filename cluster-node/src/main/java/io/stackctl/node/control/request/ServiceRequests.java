@@ -21,6 +21,7 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.standby.StandbyRemovals;
 import io.stackctl.storage.BackupRemovals;
+import io.stackctl.storage.CrossStackStorage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -212,6 +213,7 @@ public final class ServiceRequests {
                 ServicePlans.warning(before, accepted).ifPresent(warnings::add);
                 ServicePlans.dataLoss(before, accepted).forEach(loss -> warnings.add(loss.message()));
                 requested.ifPresent(spec -> warnings.addAll(KeptDrivers.warnings(before, spec, accepted)));
+                warnings.addAll(CrossStackStorage.warnings(before, accepted.service(), accepted.changes()));
                 warnings.addAll(StandbyRemovals.warnings(before, accepted.changes()));
                 warnings.addAll(BackupRemovals.warnings(before, accepted.changes()));
                 yield new Request.Planned.Accepted<>(

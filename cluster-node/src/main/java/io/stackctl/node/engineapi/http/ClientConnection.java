@@ -155,6 +155,16 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             server.endpoints()
                     .containerName(container)
                     .ifPresent(name -> request.setUri(ApiPath.withContainer(request.uri(), name)));
+        } catch (AmbiguousName ambiguous) {
+            channel.eventLoop().execute(() -> {
+                ReferenceCountUtil.release(request);
+                refuse(409, String.valueOf(ambiguous.getMessage()));
+            });
+            return;
+        } catch (InterruptedException _) {
+            // The daemon is stopping.
+            close();
+            return;
         } catch (RuntimeException failure) {
             report(failure);
         }

@@ -13,7 +13,7 @@ public interface Endpoints {
     Optional<Endpoint> find(String method, ApiPath path);
 
     /** Returns the engine's name for a container that the client may know by another. May block. */
-    default Optional<String> containerName(String name) {
+    default Optional<String> containerName(String name) throws AmbiguousName, InterruptedException {
         return Optional.empty();
     }
 }

@@ -6,12 +6,14 @@ import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.engine.LocalEngine;
+import io.stackctl.node.engineapi.http.AmbiguousName;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.TaskAssignment;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,31 +34,42 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine) i
         return applies ? Optional.of(this::stopOrStart) : Optional.empty();
     }
 
-    /** Returns the engine's name for the container. One that really has the name wins only if it runs, because Compose leaves stopped ones behind. */
-    Optional<String> resolve(String name) {
+    /** Returns the engine's name for the container. Fails if several services of the cluster have that name. */
+    Optional<String> resolve(String name) throws AmbiguousName, InterruptedException {
         List<TaskRunner> named = cluster.taskRunners().stream()
                 .filter(runner -> ComposeIdentity.isNamed(
                         task(runner).spec(), task(runner).slot(), name))
                 .toList();
-        if (named.stream()
-                        .map(runner -> task(runner).key().service())
-                        .distinct()
-                        .count()
-                != 1) {
+        Optional<TaskAssignment> newest = named.stream()
+                .max(Comparator.comparing(ProjectContainers::isActive)
+                        .thenComparing(runner -> task(runner).version()))
+                .map(ProjectContainers::task);
+        if (newest.isEmpty() || belongsToEngine(name, newest.get())) {
             return Optional.empty();
         }
+        ContainerNames.requireUnambiguous(
+                name,
+                named.stream()
+                        .filter(runner -> isActive(runner) || task(runner).equals(newest.get()))
+                        .map(runner -> task(runner).spec())
+                        .toList(),
+                cluster.lastKnown(Duration.ZERO));
+        return newest.map(Labels::containerName);
+    }
+
+    /**
+     * A container that really has the name wins only if it runs, because Compose leaves stopped ones behind. A task of
+     * the deploy role never wins, because it could otherwise receive an admin's commands for another container.
+     */
+    private boolean belongsToEngine(String name, TaskAssignment task) {
         try {
-            boolean taken = engine.container(name)
-                    .filter(other -> other.path("Name").asString("").equals("/" + name)
-                            && other.path("State").path("Running").asBoolean(false))
+            return engine.container(name)
+                    .filter(other -> task.spec().submitted().scope().isPresent()
+                            || (other.path("Name").asString("").equals("/" + name)
+                                    && other.path("State").path("Running").asBoolean(false)))
                     .isPresent();
-            return named.stream()
-                    .filter(_ -> !taken)
-                    .max(Comparator.comparing(ProjectContainers::isActive)
-                            .thenComparing(runner -> task(runner).version()))
-                    .map(runner -> Labels.containerName(task(runner)));
         } catch (RuntimeFailure _) {
-            return Optional.empty();
+            return true;
         }
     }
 

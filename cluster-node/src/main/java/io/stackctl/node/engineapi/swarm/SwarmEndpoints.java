@@ -3,6 +3,7 @@ package io.stackctl.node.engineapi.swarm;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.engine.BackupPauses;
 import io.stackctl.node.docker.engine.LocalEngine;
+import io.stackctl.node.engineapi.http.AmbiguousName;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;
@@ -66,7 +67,7 @@ public final class SwarmEndpoints implements Endpoints {
     }
 
     @Override
-    public Optional<String> containerName(String name) {
+    public Optional<String> containerName(String name) throws AmbiguousName, InterruptedException {
         return projects.resolve(name);
     }
 

@@ -1,0 +1,47 @@
+package io.stackctl.plan;
+
+import io.stackctl.identity.ComposeIdentity;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.CrossStackStorage;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Keeps a plan from reaching the data of another stack unannounced. */
+final class OtherStacks {
+    private OtherStacks() {}
+
+    /** Only for new stacks and services, so that an update or a rollback of stacks that share is never refused. */
+    static void refuseSecondInstances(PlanDraft draft) {
+        storage(draft)
+                .duplicates()
+                .forEach(found -> draft.refusals.add(new Refusal.SecondInstance(
+                        found.service(), found.volume(), found.otherService(), found.otherStack())));
+    }
+
+    static List<String> warnings(PlanDraft draft) {
+        var warnings = new ArrayList<>(storage(draft).warnings());
+        for (PlannedService planned : draft.planned) {
+            ComposeIdentity.containerName(planned.spec())
+                    .ifPresent(
+                            name -> Owners.services(draft.state())
+                                    .filter(other -> !draft.owns(other.stack()))
+                                    .flatMap(other -> draft.state().specs().get(other.spec()).stream())
+                                    .filter(other -> ComposeIdentity.hasContainerNamed(other, name))
+                                    .forEach(
+                                            other -> warnings.add(
+                                                    "service " + other.name() + " also has a container named " + name
+                                                            + ", so commands cannot tell the two apart; remove or change container_name")));
+        }
+        return warnings;
+    }
+
+    private static CrossStackStorage storage(PlanDraft draft) {
+        List<ServiceSpec> specs =
+                draft.planned.stream().map(PlannedService::spec).toList();
+        String stack = draft.isStackPlan()
+                ? draft.spec().name()
+                : draft.spec().services().getFirst().labels().getOrDefault(Namespace.LABEL, "");
+        return new CrossStackStorage(draft.state(), stack, specs);
+    }
+}
