@@ -6,6 +6,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.standby.OldCopies;
 import io.stackctl.standby.PromotionRules;
 import io.stackctl.standby.StandbyGroup;
 import io.stackctl.standby.StandbyGroups;
@@ -16,6 +17,9 @@ import io.stackctl.standby.StandbyText;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds standbys that could not take over, and reports those that have. */
@@ -36,7 +40,7 @@ final class StandbyProblems {
         var problems = new StandbyProblems(state, now, found);
         for (StandbyGroup group : StandbyGroups.located(state)) {
             problems.check(group);
-            group.standby().lastFailover().ifPresent(failover -> problems.checkFailover(group, failover));
+            problems.checkFailovers(group);
         }
     }
 
@@ -160,14 +164,42 @@ final class StandbyProblems {
                 remedy);
     }
 
-    private void checkFailover(StandbyGroup group, StandbyState.Failover failover) {
-        var from = new NodeId(failover.from());
-        boolean oldCopyKept =
-                group.volumes().stream().anyMatch(volume -> volume.copies().get(from) == LocalVolume.Copy.RETIRED);
-        if (!oldCopyKept || now.isAfter(failover.at().plus(ProblemLimits.FAILOVER_NOTICE))) {
+    private void checkFailovers(StandbyGroup group) {
+        if (!Feature.KEPT_COPIES.existsIn(state.settings().format())) {
+            // Without a record of its copy, a failover's advice goes stale, so the problem is only a brief notice.
+            group.standby()
+                    .lastFailover()
+                    .filter(last -> isRecent(last) && hasOldCopyOn(group, new NodeId(last.from())))
+                    .ifPresent(last -> reportFailover(group, group.name(), last, group.names()));
             return;
         }
-        String read = failover.lossless() ? "" : StandbyText.readOldCopy(state, group.names(), from) + "; ";
+        var copies = new LinkedHashMap<StandbyState.Failover, List<String>>();
+        for (LocalVolume volume : group.volumes()) {
+            for (StandbyState.OldCopy old : OldCopies.of(volume)) {
+                copies.computeIfAbsent(old.failover(), _ -> new ArrayList<>())
+                        .add(old.keptAs().orElse(volume.name()));
+            }
+        }
+        copies.forEach((failover, names) -> {
+            if (!failover.lossless() || isRecent(failover)) {
+                reportFailover(group, group.name() + "/" + failover.at().toEpochMilli(), failover, names);
+            }
+        });
+    }
+
+    private boolean isRecent(StandbyState.Failover failover) {
+        return !now.isAfter(failover.at().plus(ProblemLimits.FAILOVER_NOTICE));
+    }
+
+    private static boolean hasOldCopyOn(StandbyGroup group, NodeId node) {
+        return group.volumes().stream().anyMatch(volume -> volume.copies().get(node) == LocalVolume.Copy.RETIRED);
+    }
+
+    /** {@code names} are those that the failover's old copies have now. */
+    private void reportFailover(StandbyGroup group, String id, StandbyState.Failover failover, List<String> names) {
+        var from = new NodeId(failover.from());
+        String renamed = group.names().containsAll(names) ? "" : "; the old copy is now " + String.join(", ", names);
+        String read = failover.lossless() ? "" : StandbyText.readOldCopy(state, names, from) + "; ";
         boolean isDown = state.nodes().contains(from) && isLost(from);
         Remedy remedy = Remedy.run(
                 read + "when " + (isDown && failover.lossless() ? "the old node is back and " : "")
@@ -176,15 +208,15 @@ final class StandbyProblems {
                 "rm",
                 "--node",
                 VolumeRemedies.nodeArgument(state, from),
-                String.join(" ", group.names()));
+                String.join(" ", names));
         found.add(new Problem(
                 ProblemKind.VOLUME_FAILOVER,
-                group.name(),
+                id,
                 failover.at().toEpochMilli(),
                 Problem.Severity.WARNING,
                 group.name(),
                 group.stack(),
-                StandbyText.failover(state, group.name(), failover),
+                StandbyText.failover(state, group.name(), failover) + renamed,
                 remedy,
                 Optional.of(failover.at())));
     }

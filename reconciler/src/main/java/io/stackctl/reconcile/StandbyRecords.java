@@ -13,6 +13,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.standby.FinalCopies;
 import io.stackctl.standby.NodeShutdown;
+import io.stackctl.standby.OldCopies;
 import io.stackctl.standby.Promotion;
 import io.stackctl.standby.StandbyGroups;
 import io.stackctl.storage.SurvivingStandby;
@@ -78,7 +79,8 @@ final class StandbyRecords implements Stage {
         } else if (standby.sourceLostAt().isEmpty()) {
             standby = standby.withSourceLostAt(Optional.of(draft.now()));
         }
-        standby = standby.withHandover(writersStoppedAt(draft, volume, standby), expectsReboot(draft, volume, standby))
+        standby = standby.withOldCopies(OldCopies.of(volume))
+                .withHandover(writersStoppedAt(draft, volume, standby), expectsReboot(draft, volume, standby))
                 .withRedundantOn(standby.redundantOn().stream()
                         .filter(old -> staysRedundant(draft, volume, new NodeId(old)))
                         .toList());

@@ -213,7 +213,7 @@ public final class StandbyOperations {
         List<LocalVolume> moved = install.volumes().stream()
                 .map(name -> after.volumes().get(name).orElseThrow())
                 .toList();
-        return new Outcome.Accepted(edit(moved, standby -> standby.withFailover(failover)));
+        return new Outcome.Accepted(edit(moved, standby -> OldCopies.afterFailover(state, standby, failover)));
     }
 
     public static Outcome failPromotion(ClusterState state, Install install, String error, Instant now) {

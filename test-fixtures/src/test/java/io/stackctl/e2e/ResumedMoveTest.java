@@ -75,13 +75,24 @@ class ResumedMoveTest {
         assertThat(a.good("volume move s_data a")).contains("already on node a");
     }
 
-    /** Returns the steps that the leader reports. */
+    @Test
+    void aCommittedMoveDoesNotRunAgain() throws Exception {
+        assertThatThrownBy(() -> resume(true)).hasMessageContaining("the move is not repeated");
+        assertThat(b.dataOf("s_db")).isEqualTo("written later");
+    }
+
     private List<String> resume() throws Exception {
+        return resume(false);
+    }
+
+    /** Returns the steps that the leader reports. */
+    private List<String> resume(boolean waitOnly) throws Exception {
         var request = MoveVolumeRequest.newBuilder()
                 .setName("s_data")
                 .setFrom("b")
                 .setTo("a")
                 .setResumed(true)
+                .setWaitOnly(waitOnly)
                 .build();
         try (var thread = new ConnectionThread()) {
             var channel = UnixConnection.open(new HostAddress.Unix(a.daemon.socket()), thread);

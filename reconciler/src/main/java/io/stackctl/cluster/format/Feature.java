@@ -59,7 +59,10 @@ public enum Feature {
     IMAGE_PREFETCH(11),
     PAGED_FILES(11),
     LISTENING_PORTS(11),
-    PROJECT_LABELS(11);
+    PROJECT_LABELS(11),
+
+    /** A node keeps the data that an import replaces, and the cluster records the old copy of each failover. */
+    KEPT_COPIES(12);
 
     private final int format;
 

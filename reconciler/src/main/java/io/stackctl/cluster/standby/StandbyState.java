@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param writersStoppedAt since when no task has used the volume, while its node cannot run any
  * @param rebootExpected whether the volume's node is shutting down in an orderly way, or may have done so
  * @param redundantOn the nodes whose old copy was handed over completely when their host shut down
+ * @param oldCopies the copies that failovers have left behind, oldest first
  */
 public record StandbyState(
         Optional<Copy> copy,
@@ -21,7 +22,8 @@ public record StandbyState(
         Optional<Instant> sourceLostAt,
         Optional<Instant> writersStoppedAt,
         boolean rebootExpected,
-        List<String> redundantOn) {
+        List<String> redundantOn,
+        List<OldCopy> oldCopies) {
     public static final StandbyState EMPTY = new StandbyState(
             Optional.empty(),
             Optional.empty(),
@@ -31,10 +33,12 @@ public record StandbyState(
             Optional.empty(),
             Optional.empty(),
             false,
+            List.of(),
             List.of());
 
     public StandbyState {
         redundantOn = List.copyOf(redundantOn);
+        oldCopies = List.copyOf(oldCopies);
     }
 
     /**
@@ -79,6 +83,27 @@ public record StandbyState(
     /** A completed promotion. It is {@code lossless} if the copy was made after the last write. */
     public record Failover(String from, String to, Instant dataAt, Instant at, boolean lossless) {}
 
+    /** The copy on the node that a failover left. {@code keptAs} is its name once other data has taken its place. */
+    public record OldCopy(Failover failover, Optional<String> keptAs) {
+        public boolean hasOriginalNameOn(String node) {
+            return keptAs.isEmpty() && failover.from().equals(node);
+        }
+    }
+
+    public StandbyState withOldCopies(List<OldCopy> other) {
+        return new StandbyState(
+                copy,
+                attempt,
+                failure,
+                promotion,
+                lastFailover,
+                sourceLostAt,
+                writersStoppedAt,
+                rebootExpected,
+                redundantOn,
+                other);
+    }
+
     public StandbyState withCopy(Optional<Copy> other) {
         return new StandbyState(
                 other,
@@ -89,7 +114,8 @@ public record StandbyState(
                 sourceLostAt,
                 writersStoppedAt,
                 rebootExpected,
-                redundantOn);
+                redundantOn,
+                oldCopies);
     }
 
     public StandbyState withAttempt(Optional<Attempt> other) {
@@ -102,7 +128,8 @@ public record StandbyState(
                 sourceLostAt,
                 writersStoppedAt,
                 rebootExpected,
-                redundantOn);
+                redundantOn,
+                oldCopies);
     }
 
     public StandbyState withFailure(Optional<Failure> other) {
@@ -115,7 +142,8 @@ public record StandbyState(
                 sourceLostAt,
                 writersStoppedAt,
                 rebootExpected,
-                redundantOn);
+                redundantOn,
+                oldCopies);
     }
 
     public StandbyState withPromotion(Optional<Promotion> other) {
@@ -128,7 +156,8 @@ public record StandbyState(
                 sourceLostAt,
                 writersStoppedAt,
                 rebootExpected,
-                redundantOn);
+                redundantOn,
+                oldCopies);
     }
 
     public StandbyState withFailover(Failover other) {
@@ -141,22 +170,50 @@ public record StandbyState(
                 sourceLostAt,
                 writersStoppedAt,
                 rebootExpected,
-                redundantOn);
+                redundantOn,
+                oldCopies);
     }
 
     public StandbyState withSourceLostAt(Optional<Instant> other) {
         return new StandbyState(
-                copy, attempt, failure, promotion, lastFailover, other, writersStoppedAt, rebootExpected, redundantOn);
+                copy,
+                attempt,
+                failure,
+                promotion,
+                lastFailover,
+                other,
+                writersStoppedAt,
+                rebootExpected,
+                redundantOn,
+                oldCopies);
     }
 
     public StandbyState withHandover(Optional<Instant> stoppedAt, boolean reboots) {
         return new StandbyState(
-                copy, attempt, failure, promotion, lastFailover, sourceLostAt, stoppedAt, reboots, redundantOn);
+                copy,
+                attempt,
+                failure,
+                promotion,
+                lastFailover,
+                sourceLostAt,
+                stoppedAt,
+                reboots,
+                redundantOn,
+                oldCopies);
     }
 
     public StandbyState withRedundantOn(List<String> other) {
         return new StandbyState(
-                copy, attempt, failure, promotion, lastFailover, sourceLostAt, writersStoppedAt, rebootExpected, other);
+                copy,
+                attempt,
+                failure,
+                promotion,
+                lastFailover,
+                sourceLostAt,
+                writersStoppedAt,
+                rebootExpected,
+                other,
+                oldCopies);
     }
 
     /** Whether the copy was begun after the volume's writers had stopped. */
@@ -197,6 +254,7 @@ public record StandbyState(
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                redundantOn.stream().filter(other -> !other.equals(node)).toList());
+                redundantOn.stream().filter(other -> !other.equals(node)).toList(),
+                oldCopies.stream().filter(old -> !old.hasOriginalNameOn(node)).toList());
     }
 }

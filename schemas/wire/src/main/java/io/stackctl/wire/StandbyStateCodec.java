@@ -2,6 +2,7 @@ package io.stackctl.wire;
 
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.wire.proto.StandbyStateMessage;
+import io.stackctl.wire.proto.StoredOldCopyMessage;
 import io.stackctl.wire.proto.StoredStandbyAttemptMessage;
 import io.stackctl.wire.proto.StoredStandbyCopyMessage;
 import io.stackctl.wire.proto.StoredStandbyFailoverMessage;
@@ -45,17 +46,25 @@ final class StandbyStateCodec {
                         .setAutomatic(promotion.automatic())
                         .setRequiresLeases(promotion.requiresLeases())
                         .setFenced(promotion.fenced())));
-        standby.lastFailover()
-                .ifPresent(failover -> message.setLastFailover(StoredStandbyFailoverMessage.newBuilder()
-                        .setFrom(failover.from())
-                        .setTo(failover.to())
-                        .setLossless(failover.lossless())
-                        .setDataAt(Scalars.toMessage(failover.dataAt()))
-                        .setAt(Scalars.toMessage(failover.at()))));
+        standby.lastFailover().map(StandbyStateCodec::toMessage).ifPresent(message::setLastFailover);
+        for (StandbyState.OldCopy old : standby.oldCopies()) {
+            var stored = message.addOldCopiesBuilder().setFailover(toMessage(old.failover()));
+            old.keptAs().ifPresent(stored::setKeptAs);
+        }
         standby.sourceLostAt().map(Scalars::toMessage).ifPresent(message::setSourceLostAt);
         standby.writersStoppedAt().map(Scalars::toMessage).ifPresent(message::setWritersStoppedAt);
         return message.setRebootExpected(standby.rebootExpected())
                 .addAllRedundantOn(standby.redundantOn())
+                .build();
+    }
+
+    private static StoredStandbyFailoverMessage toMessage(StandbyState.Failover failover) {
+        return StoredStandbyFailoverMessage.newBuilder()
+                .setFrom(failover.from())
+                .setTo(failover.to())
+                .setLossless(failover.lossless())
+                .setDataAt(Scalars.toMessage(failover.dataAt()))
+                .setAt(Scalars.toMessage(failover.at()))
                 .build();
     }
 
@@ -69,7 +78,14 @@ final class StandbyStateCodec {
                 Decoding.when(message.hasSourceLostAt(), message.getSourceLostAt(), Scalars::fromMessage),
                 Decoding.when(message.hasWritersStoppedAt(), message.getWritersStoppedAt(), Scalars::fromMessage),
                 message.getRebootExpected(),
-                message.getRedundantOnList());
+                message.getRedundantOnList(),
+                Decoding.each(message.getOldCopiesList(), StandbyStateCodec::oldCopy));
+    }
+
+    private static StandbyState.OldCopy oldCopy(StoredOldCopyMessage message) throws DecodeException {
+        return new StandbyState.OldCopy(
+                failover(message.getFailover()),
+                message.hasKeptAs() ? Optional.of(message.getKeptAs()) : Optional.empty());
     }
 
     private static StandbyState.Copy copy(StoredStandbyCopyMessage message) throws DecodeException {

@@ -103,7 +103,8 @@ public final class VolumeClient {
                                 copy.getHostname(),
                                 copy.getStatus(),
                                 copy.getResponded(),
-                                copy.hasFound() ? Optional.of(read(copy.getFound())) : Optional.empty()))
+                                copy.hasFound() ? Optional.of(read(copy.getFound())) : Optional.empty(),
+                                copy.getRedundant()))
                         .toList(),
                 volume.hasStandby() ? Optional.of(read(volume.getStandby())) : Optional.empty());
     }
@@ -259,9 +260,10 @@ public final class VolumeClient {
                 .setDetach(options.detach());
         Instant started = clock.instant();
         long startedNanos = System.nanoTime();
+        var watched = new MoveWatch(progress, clock);
         for (int attempt = 1; ; attempt++) {
             try {
-                streamProgress(VolumesGrpc.newBlockingV2Stub(channel).moveVolume(request.build()), progress);
+                streamProgress(VolumesGrpc.newBlockingV2Stub(channel).moveVolume(request.build()), watched);
                 return;
             } catch (ClusterException failure) {
                 if (failure.reason() != Reason.TRY_AGAIN || useExisting || attempt == MAX_MOVE_ATTEMPTS) {
@@ -274,6 +276,10 @@ public final class VolumeClient {
             }
             Thread.sleep(MOVE_RETRY_DELAY);
             request.setElapsedMillis(millisSince(started, startedNanos));
+            if (watched.mayBeCommitted()) {
+                // An older manager ignores the first field, and without the second it overwrites nothing.
+                request.setWaitOnly(true).setReplace(false);
+            }
         }
     }
 

@@ -11,6 +11,8 @@ import io.stackctl.node.volume.files.ArchiveWriter;
 import io.stackctl.node.volume.files.ComparisonProgress;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.TreeDigest;
+import io.stackctl.node.volume.sync.HandoverMarker;
+import io.stackctl.node.volume.sync.KeptVolumes;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.wire.ArchiveChecksum;
 import io.stackctl.wire.Pairs;
@@ -23,6 +25,7 @@ import io.stackctl.wire.proto.VolumeWrite;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,10 +90,14 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
             }
             if (query.getSizes()) {
                 try {
-                    VolumeDirectory.of(volume)
+                    var directory = VolumeDirectory.of(volume);
+                    directory
                             .usage(deadline.remaining())
                             .ifPresent(usage -> message.setSize(usage.bytes())
                                     .setLastWriteSeconds(usage.lastWrite().getEpochSecond()));
+                    if (message.hasSize() && !deadline.hasExpired() && HandoverMarker.hasSameFiles(directory.path())) {
+                        message.setUnchanged(true).setHandoverConfirmed(HandoverMarker.isConfirmed(directory.path()));
+                    }
                 } catch (IOException _) {
                     // The volume is listed without a size.
                 }
@@ -116,6 +123,9 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                 ? "stop it first"
                 : "stop it first, or use --live to accept an archive that may be inconsistent";
         requireUnused(name, writers, remedy);
+        if (command.getTree()) {
+            HandoverMarker.write(directory.path());
+        }
         var checksum = new ArchiveChecksum();
         var sender = command.hasReceiver() ? direct.connect(command.getReceiver()) : Optional.<VolumeSender>empty();
         // The leader adds the bytes that it has relayed to this count.
@@ -147,12 +157,17 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
         send(ExecOutput.newBuilder().setDigest(checksum.digest(tree)));
     }
 
-    void write(VolumeWrite command) throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
+    void write(VolumeWrite command, Predicate<String> isBeingRead)
+            throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
         var directory = VolumeDirectory.of(engine.ensure(
                 command.getName(),
                 Pairs.fromMessages(command.getLabelsList()),
                 Pairs.fromMessages(command.getOptionsList())));
         requireWritable(command, directory);
+        var keptVolumes = new KeptVolumes(engine, command.getName());
+        Optional<String> kept = Optional.empty();
+        var expired =
+                new ArrayList<String>(command.getKeep() ? keptVolumes.makeRoom(Instant.now(), isBeingRead) : List.of());
         try (var staged = StagedCopy.beside(directory);
                 var archive = new ArchiveWriter(staged, directory)) {
             var checksum = new ArchiveChecksum();
@@ -168,9 +183,32 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                 throw new LinkBroken("the manager did not confirm the copy");
             }
             requireWritable(command, directory);
-            staged.activate(directory);
+            if (command.getKeep() && !directory.isEmpty()) {
+                kept = Optional.of(keptVolumes.nameAt(Instant.now()));
+                keptVolumes.replace(staged, kept.get(), command.getReplacesCurrent());
+            } else {
+                staged.activate(directory);
+            }
         }
         used.recordAsOriginal(command.getName());
+        if (kept.isPresent()) {
+            sendName(kept.get());
+            expired.addAll(keptVolumes.expireAllBut(kept.get()));
+            for (String name : expired) {
+                sendName(name);
+            }
+        }
+    }
+
+    private void sendName(String volume) throws LinkBroken, InterruptedException {
+        send(ExecOutput.newBuilder().setVolume(EngineVolumeMessage.newBuilder().setName(volume)));
+    }
+
+    void confirmHandover(String name) throws RuntimeFailure, IOException {
+        Optional<EngineVolumes.Volume> volume = engine.find(name);
+        if (volume.isPresent()) {
+            HandoverMarker.confirm(VolumeDirectory.of(volume.get()).path());
+        }
     }
 
     /** The data comes from the source node or from the leader. In both cases, the leader signals its end. */

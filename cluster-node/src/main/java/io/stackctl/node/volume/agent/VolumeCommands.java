@@ -43,6 +43,7 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
     private final DirectTransfers direct;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
     private final Map<String, Thread> lockedVolumes = new HashMap<>();
+    private final Map<Thread, String> readVolumes = new ConcurrentHashMap<>();
 
     /** The commands that outlive a session, and whether theirs has ended. */
     private final Map<Thread, Boolean> sessionEnded = new ConcurrentHashMap<>();
@@ -119,6 +120,7 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
         } finally {
             running.remove(request.getId());
             sessionEnded.remove(Thread.currentThread());
+            readVolumes.remove(Thread.currentThread());
         }
     }
 
@@ -139,10 +141,17 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
                     requireOnHost(command.getList().getHostDirectoriesList());
                     access.list(command.getList());
                 }
-                case READ -> access.read(command.getRead());
-                case WRITE -> withVolumeLock(command.getWrite().getName(), () -> access.write(command.getWrite()));
+                case READ -> {
+                    readVolumes.put(Thread.currentThread(), command.getRead().getName());
+                    access.read(command.getRead());
+                }
+                case WRITE ->
+                    withVolumeLock(
+                            command.getWrite().getName(),
+                            () -> access.write(command.getWrite(), readVolumes::containsValue));
                 case REMOVE -> withVolumeLock(command.getRemove(), () -> access.remove(command.getRemove()));
                 case ACCEPT -> withVolumeLock(command.getAccept(), () -> used.recordAsOriginal(command.getAccept()));
+                case CONFIRM_HANDOVER -> access.confirmHandover(command.getConfirmHandover());
                 case BACKUP -> backups.backup(command.getBackup(), stream);
                 case CHECK_REPOSITORY -> backups.checkRepository(command.getCheckRepository(), stream);
                 case DUMP -> backups.dump(command.getDump(), stream);

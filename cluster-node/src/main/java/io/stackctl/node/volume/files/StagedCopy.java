@@ -63,8 +63,9 @@ public final class StagedCopy implements AutoCloseable {
     /** Fails if the disk no longer has the reserve of the running services. */
     public void requireReserve() throws IOException {
         if (!DiskUsage.of(staging).keepsReserveAfter(0)) {
-            throw new IOException("No space left on device for the new data in " + staging.getParent()
-                    + ", apart from a reserve for the running services; free some space or inodes");
+            throw new IOException(
+                    "No space left on device for the new data in " + staging.getParent()
+                            + ", apart from a reserve for the running services; free some space or inodes, for example by removing earlier copies that `stackctl volume ls` lists");
         }
     }
 

@@ -28,7 +28,7 @@ record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress cl
     /** Returns false if the volume must still be copied. */
     boolean finish() throws StatusException, InterruptedException {
         var deadline = Deadline.after(TIMEOUT);
-        while (!canContinue(lookup())) {
+        while (!request.getWaitOnly() && !canContinue(lookup())) {
             client.sleepOrTimeOut(
                     deadline,
                     "volume " + request.getName()
@@ -37,6 +37,11 @@ record InterruptedMove(Publisher publisher, VolumeNodes nodes, ClientProgress cl
         VolumeLookup lookup = lookup();
         requireNoLostWrites(lookup.state());
         NodeId target = newLocation(lookup).orElse(null);
+        if (target == null && request.getWaitOnly()) {
+            throw Refusals.refused(
+                    "the move is not repeated, because volume " + request.getName()
+                            + " may have been moved again since the connection was lost; see where it is with `stackctl volume ls`");
+        }
         if (target == null) {
             return false;
         }

@@ -127,11 +127,11 @@ record LiveMove(
             install.setCopy(copy);
             List<String> kept = nodes.run(
                     to, SyncCommand.newBuilder().addAllVolumes(volumes).setInstall(install), lease);
-            if (!kept.isEmpty()) {
-                client.reportStep(
-                        "Kept the previous data of node " + target.hostname() + " as " + String.join(", ", kept));
-            }
+            var replaced = new ReplacedData(publisher, to, kept);
+            replaced.store(loop);
+            replaced.report(client);
             lease.commit(VolumeTransfer.movedMessage(target.state(), volumes, from, to), true);
+            nodes.confirmHandover(from, volumes);
             return lease.affected();
         }
     }

@@ -8,6 +8,8 @@ import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -120,6 +122,17 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
         if (receive().isPresent()) {
             throw connectionLost();
         }
+    }
+
+    /** Waits until the node has completed the command, and returns the names of the volumes that it reports. */
+    List<String> finishWithNames() throws StatusException, InterruptedException {
+        var names = new ArrayList<String>();
+        for (var output = receive(); output.isPresent(); output = receive()) {
+            if (output.get().hasVolume() && names.size() < VolumeLimits.MAX_VOLUMES_PER_NODE) {
+                names.add(output.get().getVolume().getName());
+            }
+        }
+        return names;
     }
 
     private void check(Deadline deadline) throws StatusException, InterruptedException {

@@ -1,14 +1,17 @@
 package io.stackctl.node.volume.manager;
 
+import io.stackctl.backup.VolumeLines;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.node.volume.sync.KeptVolumes;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
+import io.stackctl.standby.OldCopies;
 import io.stackctl.standby.StandbyStatus;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeNames;
@@ -50,6 +53,14 @@ public final class VolumeListing {
                         .forEach(name -> locations
                                 .computeIfAbsent(name, _ -> new TreeSet<>())
                                 .add(node)));
+        // Listed even if they are gone, so that `volume rm` can end their problem.
+        state.volumes()
+                .values()
+                .flatMap(volume -> OldCopies.of(volume).stream())
+                .forEach(old -> old.keptAs()
+                        .ifPresent(name -> locations
+                                .computeIfAbsent(name, _ -> new TreeSet<>())
+                                .add(new NodeId(old.failover().from()))));
         var awaitedVolumes = awaitedVolumes(state);
         awaitedVolumes.forEach((name, nodes) ->
                 locations.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(nodes));
@@ -151,7 +162,35 @@ public final class VolumeListing {
                 .setStatus(status(state.volumes().get(name).orElseGet(() -> LocalVolume.named(name)), node))
                 .setResponded(found.isPresent());
         directory.or(() -> found.map(volumes -> volumes.get(name))).ifPresent(copy::setFound);
-        return copy.build();
+        return copy.setRedundant(isRedundant(state, results, name, node, copy.getFound()))
+                .build();
+    }
+
+    /** A copy is redundant only while the volume to which it was handed over still exists. */
+    private static boolean isRedundant(
+            ClusterState state, VolumeNodes.QueryResults results, String name, NodeId node, EngineVolumeMessage found) {
+        if (!found.getUnchanged()) {
+            return false;
+        }
+        LocalVolume volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
+        if (KeptVolumes.wasRedundant(Pairs.fromMessages(found.getLabelsList()))) {
+            String original = name.substring(0, Math.max(0, name.lastIndexOf(VolumeLines.REPLACED_INFIX)));
+            return !volume.isOn(node)
+                    && state.volumes()
+                            .get(original)
+                            .filter(known -> !known.nodes().isEmpty())
+                            .isPresent();
+        }
+        boolean handedOver = found.getHandoverConfirmed()
+                || volume.standby()
+                        .filter(standby -> standby.redundantOn().contains(node.value()))
+                        .isPresent();
+        return handedOver
+                && volume.copies().get(node) == LocalVolume.Copy.RETIRED
+                && volume.nodes().stream()
+                        .anyMatch(current -> results.volumes()
+                                .getOrDefault(current, Collections.emptySortedMap())
+                                .containsKey(name));
     }
 
     private static String status(LocalVolume volume, NodeId node) {

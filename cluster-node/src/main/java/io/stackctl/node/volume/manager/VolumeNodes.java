@@ -21,7 +21,6 @@ import io.stackctl.wire.proto.VolumePeer;
 import io.stackctl.wire.proto.VolumeQuery;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -231,6 +230,28 @@ public final class VolumeNodes {
         }
     }
 
+    /** Tells the source of a committed move that its copies are redundant. If that fails, they count as possibly unique. */
+    void confirmHandover(NodeId node, List<String> volumes) throws InterruptedException {
+        var once = new VolumeNodes(publisher, agents, broker, queries, Duration.ZERO);
+        for (String name : volumes) {
+            if (agents.session(node)
+                    .filter(session -> Feature.KEPT_COPIES.existsIn(session.maxLogFormat()))
+                    .isEmpty()) {
+                return;
+            }
+            try (var call = once.open(node, VolumeCommand.newBuilder().setConfirmHandover(name), () -> {})) {
+                call.finish();
+            } catch (StatusException _) {
+                return;
+            }
+        }
+    }
+
+    boolean keepsReplacedData(NodeId node, AbortCheck abortCheck) throws StatusException, InterruptedException {
+        return Feature.KEPT_COPIES.existsIn(
+                session(node, hostname(node), abortCheck).maxLogFormat());
+    }
+
     /** Whether the node's agent can be either end of a direct transfer. */
     boolean supportsDirectTransfer(NodeId node) {
         return agents.session(node)
@@ -284,15 +305,9 @@ public final class VolumeNodes {
     /** Lists, installs or discards synced copies, and returns the names of the volumes that the node reports. */
     List<String> run(NodeId node, SyncCommand.Builder command, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
-        var names = new ArrayList<String>();
         try (var call = open(node, VolumeCommand.newBuilder().setSync(command), abortCheck)) {
-            for (var output = call.receive(); output.isPresent(); output = call.receive()) {
-                if (output.get().hasVolume() && names.size() < VolumeLimits.MAX_VOLUMES_PER_NODE) {
-                    names.add(output.get().getVolume().getName());
-                }
-            }
+            return call.finishWithNames();
         }
-        return names;
     }
 
     /** Whether the node's agent can confirm that it has a synced copy or a host directory. */

@@ -16,6 +16,7 @@ import io.stackctl.node.control.rpc.StreamingCalls;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.standby.OldCopies;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.ExportVolumeRequest;
@@ -99,6 +100,10 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase implements 
                     call.finish();
                 }
                 LOG.info("removed volume {} on node {}", name, VolumeReasons.name(publisher.state(), node));
+            }
+            if (name.contains(VolumeLines.REPLACED_INFIX)) {
+                new ChangeVolumes(reason, (state, _) -> OldCopies.recordRemoval(state, node, name))
+                        .applyAndAwait(loop, publisher);
             }
             var id = new RequestId(request.getRequestId());
             boolean untracked = mayHaveUntrackedCopies(name, node);

@@ -271,12 +271,13 @@ record VolumeTransfer(
                 .anyMatch(Task::shouldRun);
         if (inUse || setsAside) {
             List<String> replace = volumes.stream()
-                    .filter(name -> request.getReplace() || (!setsAside && target.isIncomplete(name)))
+                    .filter(name -> (request.getReplace() || !setsAside) && target.isIncomplete(name))
                     .toList();
             long size = source.found().values().stream()
                     .mapToLong(EngineVolumeMessage::getSize)
                     .sum();
-            Optional<AffectedServices> moved = moveLive(move, size, replace);
+            Optional<AffectedServices> moved = moveLive(
+                    move, size, SyncInstall.newBuilder().addAllReplace(replace).setExpire(request.getReplace()));
             if (moved.isPresent()) {
                 if (!request.getDetach()) {
                     moved.get().awaitRunning();
@@ -296,12 +297,12 @@ record VolumeTransfer(
     private static void requireWritable(MoveVolumeRequest request, NodeCopies target) throws StatusException {
         if (!request.getReplace()) {
             target.requireNoData(
-                    "delete that data and move the current data there with --replace, or give up the current data and switch to that copy with --use-existing");
+                    "set that data aside and move the current data there with --replace, or give up the current data and switch to that copy with --use-existing");
         }
     }
 
     /** Returns empty, before any task is stopped, if the nodes cannot sync the volumes. */
-    private Optional<AffectedServices> moveLive(LiveMove move, long size, List<String> replace)
+    private Optional<AffectedServices> moveLive(LiveMove move, long size, SyncInstall.Builder install)
             throws StatusException, InterruptedException {
         try (var _ = reservations.reserve(move.volumes(), client)) {
             if (move.hasStandbyElsewhere()) {
@@ -314,7 +315,7 @@ record VolumeTransfer(
                 client.warn("the services are stopped for the whole copy: " + Refusals.reason(impossible));
                 return Optional.empty();
             }
-            return Optional.of(move.complete(sync, SyncInstall.newBuilder().addAllReplace(replace)));
+            return Optional.of(move.complete(sync, install));
         } finally {
             cleanup.request(move.to());
         }
@@ -344,6 +345,7 @@ record VolumeTransfer(
                         .setReplace(request.getReplace() || target.isIncomplete(name))
                         .setHeartbeats(true)
                         .setTree(true);
+                keepPresentData(write, target);
                 var read = VolumeRead.newBuilder().setName(name).setTree(true);
                 if (nodes.supportsDirectTransfer(from) && nodes.supportsDirectTransfer(to)) {
                     var token = UUID.randomUUID().toString();
@@ -358,8 +360,12 @@ record VolumeTransfer(
                 }
                 verify(name, send(read, original.getSize(), from, writer, lease), writer);
             }
-            activate(writers, lease);
-            lease.commit(movedMessage(state, volumes, from, to), request.getDetach());
+            activate(writers, to, lease);
+            lease.commit(movedMessage(state, volumes, from, to), true);
+            nodes.confirmHandover(from, volumes);
+            if (!request.getDetach()) {
+                lease.affected().awaitRunning();
+            }
         } finally {
             writers.forEach(NodeCall::close);
         }
@@ -421,6 +427,7 @@ record VolumeTransfer(
                 .findFirst()
                 .ifPresent(mount -> write.addAllLabels(Pairs.toMessages(mount.labels()))
                         .addAllOptions(Pairs.toMessages(mount.effectiveDriver().options())));
+        keepPresentData(write, target);
         // Wait for the first data before stopping any task, in case the client has nothing to send yet.
         var part = parts.next(client);
         try (var lease = new TransferLease(publisher, loop, nodes, client, to, List.of(name))) {
@@ -434,7 +441,7 @@ record VolumeTransfer(
                     client.reportCopied(bytes, 0);
                 }
                 verify(name, part.getDigest(), writer);
-                activate(List.of(writer), lease);
+                activate(List.of(writer), to, lease);
             }
             lease.commit("Imported " + name + " on node " + target.hostname(), start.getDetach());
         }
@@ -462,14 +469,35 @@ record VolumeTransfer(
                 + (digest.getTree().isEmpty() ? "" : ", " + digest.getTree());
     }
 
-    private static void activate(List<NodeCall> writers, TransferLease lease)
+    /** Only the remains of an interrupted transfer are not worth keeping. */
+    private void keepPresentData(VolumeWrite.Builder write, NodeCopies target)
+            throws StatusException, InterruptedException {
+        String name = write.getName();
+        ClusterState state = target.state();
+        write.setKeep(!target.isIncomplete(name))
+                .setReplacesCurrent(state.volumes()
+                        .get(name)
+                        .filter(known -> known.copies().containsKey(target.node()))
+                        .map(known -> known.isOn(target.node()))
+                        .orElseGet(() -> VolumeUsers.of(state).isGlobal(name)));
+        if (write.getKeep()
+                && target.nonEmptyVolumes().contains(name)
+                && !nodes.keepsReplacedData(target.node(), client)) {
+            client.warn("the daemon on node " + target.hostname() + " is too old to keep the previous data of volume "
+                    + name + ", and deletes it");
+        }
+    }
+
+    private void activate(List<NodeCall> writers, NodeId to, TransferLease lease)
             throws StatusException, InterruptedException {
         lease.renew();
         for (var writer : writers) {
             writer.send(ExecInput.newBuilder().setActivate(true));
         }
         for (var writer : writers) {
-            writer.finish();
+            var replaced = new ReplacedData(publisher, to, writer.finishWithNames());
+            replaced.store(loop);
+            replaced.report(client);
         }
     }
 }

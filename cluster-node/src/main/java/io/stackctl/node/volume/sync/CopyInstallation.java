@@ -1,6 +1,5 @@
 package io.stackctl.node.volume.sync;
 
-import io.stackctl.backup.VolumeLines;
 import io.stackctl.node.agent.volume.FileSystemCalls;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.agent.volume.VolumeDirectory;
@@ -9,36 +8,27 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.mirror.MirrorSummary;
-import io.stackctl.spec.Namespace;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.SyncInstall;
 import io.stackctl.wire.proto.SyncOffer;
 import io.stackctl.wire.proto.SyncSeal;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Makes a synced copy the data of the engine's volumes. Each step renames the sealed directory, so a repeated
  * installation finds out from that directory's place how far an earlier one came.
  */
 public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall command) {
-    private static final DateTimeFormatter TIMESTAMP =
-            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
-
     /** {@code keptName}: the volume for the data that the copy replaces. {@code location}: where the copy is now. */
     private record Member(String name, String keptName, SyncedCopy copy, SyncOffer offer, Path location) {}
 
-    /** Changes nothing unless the copy is intact for all volumes. Returns the volumes that keep the replaced data. */
+    /** Changes nothing unless the copy is intact for all volumes. Returns the volumes that keep the replaced data, each followed by those that have expired. */
     public List<String> run(List<String> volumes) throws IOException, RuntimeFailure, InterruptedException {
         var members = new ArrayList<Member>();
         for (String name : volumes) {
@@ -49,7 +39,12 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
             for (Member member : members) {
                 install(member);
                 used.recordAsOriginal(member.name());
-                store.engine().find(member.keptName()).ifPresent(volume -> kept.add(volume.name()));
+                if (store.engine().find(member.keptName()).isPresent()) {
+                    kept.add(member.keptName());
+                    if (command.getExpire()) {
+                        kept.addAll(new KeptVolumes(store.engine(), member.name()).expireAllBut(member.keptName()));
+                    }
+                }
             }
             return kept;
         });
@@ -60,8 +55,7 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
         requireUnused(store.engine(), name);
         SyncedCopy copy = store.find(name, command.getCopy()).orElseThrow(() -> unusable(name, "missing"));
         SyncSeal seal = copy.seal().orElseThrow();
-        String keptName =
-                name + VolumeLines.REPLACED_INFIX + TIMESTAMP.format(Instant.ofEpochMilli(seal.getSealedAtMillis()));
+        String keptName = new KeptVolumes(store.engine(), name).nameAt(Instant.ofEpochMilli(seal.getSealedAtMillis()));
         Path location = locate(copy, List.of(name, keptName)).orElseThrow(() -> unusable(name, "missing"));
         if (!MirrorSummary.read(location).digest().equals(seal.getOffer().getTree()) || copy.hasChangedBytes()) {
             throw unusable(name, "damaged");
@@ -105,17 +99,7 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
             staged.activate(target);
             return;
         }
-        labels.keySet().retainAll(Set.of(Namespace.LABEL));
-        var kept = VolumeDirectory.of(engine.ensure(member.keptName(), labels, Map.of()));
-        if (!kept.isEmpty()) {
-            throw new IOException("volume " + member.keptName() + " already has data; export and remove it");
-        }
-        try {
-            staged.activateKeeping(target, kept);
-        } finally {
-            // A failed exchange takes the directory away, and the next attempt needs it.
-            Files.createDirectories(kept.path());
-        }
+        new KeptVolumes(engine, member.name()).replace(staged, member.keptName(), /* isCurrent= */ false);
     }
 
     private boolean mayDelete(Member member, VolumeDirectory present) {

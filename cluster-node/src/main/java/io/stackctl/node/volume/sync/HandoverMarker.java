@@ -2,44 +2,90 @@ package io.stackctl.node.volume.sync;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
-/** Records when a volume's last changes left this node, to tell later whether its old copy has data of its own. */
-final class HandoverMarker {
+/**
+ * Records the state of a volume's files when it goes out of use, to tell later whether the copy has data of its own.
+ * The order of change times is not enough for that, because a clock can be set back.
+ */
+public final class HandoverMarker {
     /** Beside {@code _data}, so that the engine deletes it with the volume. */
     private static final String NAME = "stackctl-handed-over";
 
+    private static final String CONFIRMATION = "stackctl-handover-confirmed";
+
     private HandoverMarker() {}
 
-    static void write(Path data) {
+    public static void write(Path data) {
         try {
             Files.deleteIfExists(data.resolveSibling(NAME));
-            Files.createFile(data.resolveSibling(NAME));
-        } catch (IOException _) {
+            Files.deleteIfExists(data.resolveSibling(CONFIRMATION));
+            Files.writeString(
+                    data.resolveSibling(NAME),
+                    fingerprint(data, Optional.empty()).orElseThrow());
+        } catch (IOException | UncheckedIOException _) {
             // A full disk must not prevent a move. Without the marker, the old copy is kept.
         }
     }
 
+    /** The marker alone does not show that the data has arrived, because its move may have failed. */
+    public static void confirm(Path data) throws IOException {
+        Files.writeString(data.resolveSibling(CONFIRMATION), "");
+    }
+
+    public static boolean isConfirmed(Path data) {
+        return Files.exists(data.resolveSibling(CONFIRMATION));
+    }
+
+    /** Also false if a file changed in the marker's clock tick, in which a second change would leave no trace. */
     static boolean isUnchangedSinceHandover(Path data) {
-        try (Stream<Path> entries = Files.walk(data)) {
-            FileTime handover = changeTime(data.resolveSibling(NAME));
-            for (Iterator<Path> paths = entries.iterator(); paths.hasNext(); ) {
-                if (changeTime(paths.next()).compareTo(handover) >= 0) {
-                    return false;
-                }
-            }
-            return true;
+        return matches(data, true);
+    }
+
+    public static boolean hasSameFiles(Path data) {
+        return matches(data, false);
+    }
+
+    private static boolean matches(Path data, boolean requireOlder) {
+        Path marker = data.resolveSibling(NAME);
+        try {
+            String recorded = Files.readString(marker);
+            Optional<FileTime> limit =
+                    requireOlder ? Optional.of((FileTime) Files.getAttribute(marker, "unix:ctime")) : Optional.empty();
+            return fingerprint(data, limit).filter(recorded::equals).isPresent();
         } catch (IOException | UncheckedIOException _) {
             return false;
         }
     }
 
-    private static FileTime changeTime(Path path) throws IOException {
-        return (FileTime) Files.getAttribute(path, "unix:ctime", LinkOption.NOFOLLOW_LINKS);
+    /** Independent of the order of the entries. Empty if one of them has changed at or after {@code limit}. */
+    private static Optional<String> fingerprint(Path data, Optional<FileTime> limit) throws IOException {
+        long count = 0;
+        long sum = 0;
+        try (Stream<Path> entries = Files.walk(data)) {
+            for (Iterator<Path> paths = entries.iterator(); paths.hasNext(); count++) {
+                Map<String, Object> status =
+                        Files.readAttributes(paths.next(), "unix:ino,ctime,size", LinkOption.NOFOLLOW_LINKS);
+                var changed = (FileTime) Objects.requireNonNull(status.get("ctime"));
+                if (limit.filter(time -> changed.compareTo(time) >= 0).isPresent()) {
+                    return Optional.empty();
+                }
+                var checksum = new CRC32C();
+                checksum.update((status.get("ino") + " " + changed + " " + status.get("size"))
+                        .getBytes(StandardCharsets.UTF_8));
+                sum += checksum.getValue();
+            }
+        }
+        return Optional.of(count + " " + sum);
     }
 }

@@ -34,8 +34,19 @@ public record VolumeState(
      *
      * @param status current, old, incomplete, moving, receiving or untracked
      * @param details empty if the node did not respond or does not have the volume
+     * @param redundant whether the copy is known to have no writes of its own
      */
-    public record Copy(String nodeId, String hostname, String status, boolean responded, Optional<Details> details) {
+    public record Copy(
+            String nodeId,
+            String hostname,
+            String status,
+            boolean responded,
+            Optional<Details> details,
+            boolean redundant) {
+        public Copy(String nodeId, String hostname, String status, boolean responded, Optional<Details> details) {
+            this(nodeId, hostname, status, responded, details, false);
+        }
+
         public boolean isCurrent() {
             return status.equals("current") || status.equals("moving");
         }

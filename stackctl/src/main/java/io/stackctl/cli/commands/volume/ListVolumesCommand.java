@@ -59,11 +59,13 @@ public final class ListVolumesCommand implements Callable<Integer> {
                             : "",
                     context.clock().instant());
             boolean leftovers = listed.volumes().stream()
+                    .anyMatch(volume -> volume.copies().stream().anyMatch(volume::isLeftover));
+            boolean lastWrites = listed.volumes().stream()
                     .flatMap(volume -> volume.copies().stream().filter(volume::isLeftover))
                     .anyMatch(copy -> copy.lastWrite().isPresent());
             boolean standbys = listed.volumes().stream()
                     .anyMatch(volume -> volume.standby().isPresent());
-            context.print(list.listing(VolumeRows.layout(!ages.isEmpty(), standbys, leftovers))
+            context.print(list.listing(VolumeRows.layout(!ages.isEmpty(), standbys, lastWrites, leftovers))
                     .print(rows));
             VolumeCopies.printWarnings(context, listed);
         }

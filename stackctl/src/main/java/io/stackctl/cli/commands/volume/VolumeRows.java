@@ -45,19 +45,22 @@ public final class VolumeRows {
             "Standby",
             "STANDBY",
             "LastWrite",
-            "LAST WRITE");
+            "LAST WRITE",
+            "UniqueWrites",
+            "UNIQUE WRITES");
 
     private static final List<String> STATUSES =
             List.of("current", "old", "incomplete", "moving", "receiving", "untracked");
 
     private VolumeRows() {}
 
-    /** The columns LAST BACKUP and STANDBY appear only in a cluster that uses those features, and LAST WRITE in one with leftovers. */
-    static Layout layout(boolean backups, boolean standbys, boolean leftovers) {
+    /** The columns LAST BACKUP and STANDBY appear only in a cluster that uses those features, and LAST WRITE and UNIQUE WRITES in one with leftovers. */
+    static Layout layout(boolean backups, boolean standbys, boolean lastWrites, boolean leftovers) {
         var table = LAYOUT.table()
                 + (backups ? "\t{{.LastBackup}}" : "")
                 + (standbys ? "\t{{.Standby}}" : "")
-                + (leftovers ? "\t{{.LastWrite}}" : "");
+                + (lastWrites ? "\t{{.LastWrite}}" : "")
+                + (leftovers ? "\t{{.UniqueWrites}}" : "");
         return new Layout(table, LAYOUT.quiet(), LAYOUT.raw(), LAYOUT.headers());
     }
 
@@ -120,6 +123,7 @@ public final class VolumeRows {
                 .put("Services", String.join(",", services(volume, copy)))
                 .put("Stack", volume.stack())
                 .put("LastBackup", backupAge)
+                .put("UniqueWrites", uniqueWrites(volume, copy))
                 .put(
                         "LastWrite",
                         copy.lastWrite()
@@ -148,6 +152,14 @@ public final class VolumeRows {
                 + (!copy.responded() ? " (no response)" : copy.details().isEmpty() ? " (missing)" : "");
     }
 
+    /** Empty unless the copy is a leftover. */
+    private static String uniqueWrites(VolumeState volume, VolumeState.Copy copy) {
+        if (!volume.isLeftover(copy)) {
+            return "";
+        }
+        return copy.redundant() ? "none" : "possible";
+    }
+
     private static String size(VolumeState.Copy copy) {
         return copy.size().map(bytes -> ByteSizes.rounded(bytes, 1)).orElse("N/A");
     }
@@ -163,7 +175,10 @@ public final class VolumeRows {
                 .put("Name", Value.of(volume.name()))
                 .put("Stack", Value.of(volume.stack()))
                 .put("Services", Value.of(volume.services()))
-                .objects("Copies", copies(volume), VolumeRows::details);
+                .objects(
+                        "Copies",
+                        copies(volume),
+                        copy -> details(copy).put("UniqueWrites", Value.of(uniqueWrites(volume, copy))));
         volume.standby().ifPresent(standby -> fields.object("Standby", StandbyRows.details(standby)));
         return fields.value();
     }
@@ -202,8 +217,10 @@ public final class VolumeRows {
         var text = new StringBuilder("Name:     " + volume.name() + "\nStack:    " + volume.stack() + "\nUsed by:  "
                 + String.join(", ", volume.services()) + "\nCopies:\n");
         copies(volume)
-                .forEach(copy ->
-                        text.append(' ').append(describe(volume.name(), copy)).append('\n'));
+                .forEach(copy -> text.append(' ')
+                        .append(describe(volume.name(), copy))
+                        .append(volume.isLeftover(copy) ? ", unique writes: " + uniqueWrites(volume, copy) : "")
+                        .append('\n'));
         volume.standby().map(StandbyRows::pretty).ifPresent(text::append);
         return text.toString();
     }

@@ -5,7 +5,9 @@ import picocli.CommandLine.Option;
 
 /** The options that {@code volume import} and {@code volume move} share. */
 public final class WriteOptions {
-    @Option(names = "--replace", description = "Overwrite the data that the volume has on the target node")
+    @Option(
+            names = "--replace",
+            description = "Replace the data on the target node, and keep it as VOLUME.replaced-TIME")
     boolean replace;
 
     @Option(

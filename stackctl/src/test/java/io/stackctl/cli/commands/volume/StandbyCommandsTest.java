@@ -68,7 +68,7 @@ final class StandbyCommandsTest {
                 .setSize(2048)
                 .setLastWriteSeconds(0);
         assertThat(run("volume ls").out())
-                .contains("USED BY   LAST WRITE\n")
+                .contains("USED BY   LAST WRITE", "UNIQUE WRITES\n", "possible")
                 .containsPattern("node-c +old +2KiB +\\d+ years ago");
         assertThat(run("volume inspect data").out()).contains("\"LastWriteAt\": \"1970-01-01T00:00:00Z\"");
     }

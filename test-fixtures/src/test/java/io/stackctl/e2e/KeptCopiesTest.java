@@ -1,0 +1,88 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class KeptCopiesTest {
+    private RemedyHost a;
+    private RemedyHost b;
+
+    @BeforeEach
+    void deployOnB(@TempDir Path root) throws IOException {
+        a = new RemedyHost(root, "a");
+        b = new RemedyHost(root, "b");
+        a.init();
+        b.join(a, "worker");
+        b.volumes.write("s_data", "copied");
+        a.good(a.deployment("s", """
+                services: {db: {<<: *app, volumes: [data:/data]}}
+                volumes: {data: {x-standby: {interval: 1h, lease: false}}}
+                """));
+        a.await("volume inspect -f {{.Standby.State}} s_data", "ready");
+        b.volumes.write("s_data", "written later");
+    }
+
+    @AfterEach
+    void stop() {
+        Stream.of(b, a).filter(Objects::nonNull).forEach(RemedyHost::close);
+    }
+
+    @Test
+    void repeatedImportsKeepTheLastThreeVersions(@TempDir Path files) throws IOException {
+        Path archive = files.resolve("data.tar");
+        a.good("volume export --live -o " + archive + " s_data");
+        b.volumes.write("s_data", "precious");
+
+        a.good("volume import --replace s_data " + archive);
+        assertThat(kept()).map(b.volumes::read).containsExactly("precious");
+
+        for (int night = 1; night <= 3; night++) {
+            b.volumes.write("s_data", "night " + night);
+            a.good("volume import --replace s_data " + archive);
+        }
+        assertThat(kept()).map(b.volumes::read).containsExactly("night 1", "night 2", "night 3");
+    }
+
+    @Test
+    void aMovedCopyIsRedundantUntilItChanges() throws IOException {
+        String list = "volume ls --filter status=old --format {{.UniqueWrites}}";
+        a.good("volume move s_data a");
+        assertThat(a.good(list)).contains("none");
+
+        b.volumes.write("s_data", "stray");
+        assertThat(a.good(list)).contains("possible");
+    }
+
+    @Test
+    void aFailoversProblemFollowsItsCopyUntilItIsRemoved() throws IOException {
+        a.good("volume promote --force s_data");
+        a.good("volume move --replace s_data b");
+        String name = kept().getFirst();
+
+        assertThat(b.volumes.read(name)).isEqualTo("written later");
+        assertThat(a.good("volume inspect --pretty " + name)).contains("unique writes: possible");
+        a.await("status s", name + ".tar");
+
+        a.good("volume rm " + name);
+        assertThat(a.good("status s")).doesNotContain("failed over");
+        assertThat(kept()).isEmpty();
+    }
+
+    private List<String> kept() {
+        return a.good("volume ls -q --filter name=.replaced-")
+                .lines()
+                .filter(line -> !line.isBlank())
+                .toList();
+    }
+}
