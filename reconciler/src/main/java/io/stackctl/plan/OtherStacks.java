@@ -15,8 +15,8 @@ final class OtherStacks {
     static void refuseSecondInstances(PlanDraft draft) {
         storage(draft)
                 .duplicates()
-                .forEach(found -> draft.refusals.add(new Refusal.SecondInstance(
-                        found.service(), found.volume(), found.otherService(), found.otherStack())));
+                .forEach(found -> draft.refusals.add(Refusal.SecondWriter.besideStack(
+                        found.service(), found.otherStack(), found.otherService(), found.volume())));
     }
 
     static List<String> warnings(PlanDraft draft) {

@@ -26,26 +26,28 @@ public sealed interface Refusal {
 
     /**
      * A service would write to the same storage as a leftover service: one that is no longer in the compose files but
-     * keeps running because pruning was not requested.
+     * keeps running because pruning was not requested. If {@code leftover} is {@code STACK/SERVICE}, the service would
+     * instead be a second instance on that stack's data. A new kind of refusal would break exhaustive switches.
      */
     record SecondWriter(String service, String leftover, String storage) implements Refusal {
+        static SecondWriter besideStack(String service, String otherStack, String otherService, String volume) {
+            return new SecondWriter(service, otherStack + "/" + otherService, "volume " + volume);
+        }
+
         @Override
         public String message() {
+            int separator = leftover.lastIndexOf('/');
+            if (separator >= 0) {
+                return ("service \"%s\" would be a second instance on the data of stack \"%s\": its service \"%s\" writes %s"
+                                + " with the same image at the same path. For separate data, remove or change the volume's `name`;"
+                                + " to share the data, declare the volume `external`; to rename the stack, remove the old one first,"
+                                + " which keeps its volumes")
+                        .formatted(
+                                service, leftover.substring(0, separator), leftover.substring(separator + 1), storage);
+            }
             return ("service \"%s\" would write %s while service \"%s\", which is no longer in the compose file, keeps writing it;"
                             + " deploy with --prune if the service was renamed, or deploy both together if they share the data")
                     .formatted(service, storage, leftover);
-        }
-    }
-
-    /** A new stack would run the same program on the same data as another stack. */
-    record SecondInstance(String service, String volume, String otherService, String otherStack) implements Refusal {
-        @Override
-        public String message() {
-            return ("service \"%s\" would be a second instance on the data of stack \"%s\": its service \"%s\" writes volume %s"
-                            + " with the same image at the same path. For separate data, remove or change the volume's `name`;"
-                            + " to share the data, declare the volume `external`; to rename the stack, remove the old one first,"
-                            + " which keeps its volumes")
-                    .formatted(service, otherStack, otherService, volume);
         }
     }
 

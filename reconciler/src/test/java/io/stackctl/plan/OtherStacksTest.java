@@ -74,7 +74,7 @@ class OtherStacksTest {
     void aServiceThatDockersClientCreatesIsCheckedToo() {
         assertThat(create(false))
                 .isEqualTo(new ServicePlans.Outcome.Refused(
-                        List.of(new Refusal.SecondInstance("preview_db", "data", "prod_db", "prod"))));
+                        List.of(new Refusal.SecondWriter("preview_db", "prod/prod_db", "volume data"))));
 
         var accepted = (ServicePlans.Outcome.Accepted) create(true);
         assertThat(CrossStackStorage.warnings(cluster.state(), accepted.service(), accepted.changes()))

@@ -20,7 +20,6 @@ import io.stackctl.plan.Refusal.PreDeployRuns;
 import io.stackctl.plan.Refusal.Predefined;
 import io.stackctl.plan.Refusal.Reserved;
 import io.stackctl.plan.Refusal.RevisionNeeds;
-import io.stackctl.plan.Refusal.SecondInstance;
 import io.stackctl.plan.Refusal.SecondWriter;
 import io.stackctl.plan.Refusal.StalePlan;
 import io.stackctl.plan.Refusal.UnfitAddresses;
@@ -75,7 +74,6 @@ public final class PlanRefusals {
             case NameTaken _, AlreadyExists _ -> RequestError.Kind.ALREADY_EXISTS;
             case ExternalMissing _, Unknown _, UnknownRevision _ -> RequestError.Kind.NOT_FOUND;
             case PortTaken _,
-                    SecondInstance _,
                     SecondWriter _,
                     NetworkInUse _,
                     InUse _,
