@@ -75,7 +75,7 @@ public final class ComposeIdentity {
                 .toList();
     }
 
-    private static Stream<String> chosenNames(ServiceSpec spec) {
+    static Stream<String> chosenNames(ServiceSpec spec) {
         if (spec.labels().containsKey(ProjectLabels.ORIGIN)) {
             return containerName(spec).stream();
         }

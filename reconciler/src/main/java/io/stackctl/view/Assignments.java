@@ -8,6 +8,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
 import io.stackctl.cluster.Task;
+import io.stackctl.identity.SharedNames;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Pace;
 import io.stackctl.spec.ServiceSpec;
@@ -45,7 +46,13 @@ final class Assignments {
                             files.add(file(AssignedFile.Kind.CONFIG, config.id().value(), reference)));
         }
         return new TaskAssignment(
-                task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), files);
+                task.key(),
+                task.version(),
+                task.slot(),
+                task.desired(),
+                SharedNames.marked(state, spec),
+                task.addresses(),
+                files);
     }
 
     /** Applies the settings that agents read and that change in place. A task keeps the lease that it started with. */

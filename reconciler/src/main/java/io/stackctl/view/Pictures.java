@@ -12,6 +12,8 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.identity.ComposeIdentity;
+import io.stackctl.identity.SharedNames;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.Collection;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The desired states of all nodes at one revision. Updated incrementally, so the cost depends on the transaction and on
@@ -214,8 +217,27 @@ public record Pictures(
             }
         }
         tasks.addAll(tasksMounting(deleted));
+        services.forEach(id -> tasks.addAll(tasksSharingNames(after, id)));
         services.addAll(servicesOnRenamedNetworks(after, networks));
         return new ChangedObjects(services, tasks, nodes, networks);
+    }
+
+    /** The tasks that start or cease to share a container name with the service. */
+    private List<TaskKey> tasksSharingNames(ClusterState after, ServiceId id) {
+        var previous = state.services().get(id).flatMap(service -> SharedNames.claim(state, service));
+        var current = after.services().get(id).flatMap(service -> SharedNames.claim(after, service));
+        if (previous.map(ComposeIdentity::names).equals(current.map(ComposeIdentity::names))) {
+            return List.of();
+        }
+        return Stream.concat(previous.stream(), current.stream())
+                .flatMap(claim -> byNode.values()
+                        .flatMap(Table::values)
+                        .filter(task -> ProjectLifecycle.applies(task.spec())
+                                && SharedNames.between(task.spec(), claim)
+                                        .findAny()
+                                        .isPresent()))
+                .map(TaskAssignment::key)
+                .toList();
     }
 
     private boolean hasSameNetworking(ClusterState after, NodeId node) {

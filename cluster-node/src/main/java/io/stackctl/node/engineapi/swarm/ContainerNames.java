@@ -2,6 +2,7 @@ package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.identity.ComposeIdentity;
+import io.stackctl.identity.SharedNames;
 import io.stackctl.node.engineapi.http.AmbiguousName;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
@@ -14,12 +15,13 @@ final class ContainerNames {
 
     /**
      * @param local the specs of this node's tasks that have the name
-     * @param state empty on a worker, which knows only its own tasks
+     * @param state empty on a worker, which learns of other services from the specs in its assignments
      */
     static void requireUnambiguous(String name, List<ServiceSpec> local, Optional<ClusterState> state)
             throws AmbiguousName {
         var services = new TreeSet<String>();
         local.forEach(spec -> services.add(spec.name()));
+        local.forEach(spec -> SharedNames.otherService(spec, name).ifPresent(services::add));
         state.ifPresent(known -> known.services()
                 .values()
                 .filter(service -> !service.removing())

@@ -3,23 +3,73 @@ package io.stackctl.node.engineapi.swarm;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.cluster.Attempts;
+import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.TaskKey;
 import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.node.engineapi.http.AmbiguousName;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.view.Pictures;
+import io.stackctl.view.TaskAssignment;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ContainerNamesTest {
+    private static final NodeId WORKER = new NodeId("worker");
     private static final ServiceSpec PRODUCTION = database("prod");
     private static final ServiceSpec STAGING = database("staging");
+
+    @Test
+    void aWorkerLearnsFromItsAssignmentWhileAServiceElsewhereHasTheName() {
+        var task = new Task(
+                new TaskKey(new ServiceId("prod_db"), new TaskId("t1")),
+                SpecVersion.FIRST,
+                new Slot.Replica(1),
+                Optional.of(WORKER),
+                Desired.RUNNING,
+                Status.of(Phase.RUNNING, Instant.EPOCH, "started"),
+                new Serving.In(Revision.ZERO),
+                new Birth(new Revision(1), 0),
+                Instant.EPOCH,
+                Optional.empty(),
+                Instant.EPOCH,
+                Attempts.NONE,
+                List.of(),
+                Optional.empty());
+        var alone = Pictures.of(with(ClusterState.EMPTY, PRODUCTION).with(new Change.PutTask(task)));
+        assertThatCode(() -> checkOnWorker(alone, "postgres")).doesNotThrowAnyException();
+
+        var both = with(alone.state(), STAGING);
+        var staging = both.services().get(new ServiceId("staging_db")).orElseThrow();
+        var shared =
+                alone.next(both, List.of(new Change.PutSpec(staging.spec(), STAGING), new Change.PutService(staging)));
+        assertThatThrownBy(() -> checkOnWorker(shared, "postgres")).hasMessageContaining("prod_db, staging_db");
+        assertThatThrownBy(() -> checkOnWorker(Pictures.of(both), "postgres"))
+                .hasMessageContaining("prod_db, staging_db");
+        assertThatCode(() -> checkOnWorker(shared, "prod-db-1")).doesNotThrowAnyException();
+
+        List<Change> removal = List.of(new Change.PutService(staging.markedForRemoval(Instant.EPOCH)));
+        assertThatCode(() -> checkOnWorker(shared.next(both.with(removal), removal), "postgres"))
+                .doesNotThrowAnyException();
+    }
 
     @Test
     void aNameThatAServiceOnAnotherNodeHasTooIsRefused() {
@@ -38,6 +88,13 @@ class ContainerNamesTest {
                 .hasMessageContaining("prod_db, staging_db");
         assertThatCode(() -> ContainerNames.requireUnambiguous("postgres", List.of(PRODUCTION), Optional.empty()))
                 .doesNotThrowAnyException();
+    }
+
+    private static void checkOnWorker(Pictures pictures, String name) throws AmbiguousName {
+        var local = pictures.picture(WORKER).tasks().values().stream()
+                .map(TaskAssignment::spec)
+                .toList();
+        ContainerNames.requireUnambiguous(name, local, Optional.empty());
     }
 
     private static ServiceSpec database(String stack) {
