@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.identity.ComposeIdentity;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
@@ -13,6 +14,10 @@ final class OtherStacks {
 
     /** Only for new stacks and services, so that an update or a rollback of stacks that share is never refused. */
     static void refuseSecondInstances(PlanDraft draft) {
+        // An imported stack is not new: it already shares the volume in the old swarm.
+        if (draft.context().origin() instanceof RevisionOrigin.Imported) {
+            return;
+        }
         storage(draft)
                 .duplicates()
                 .forEach(found -> draft.refusals.add(Refusal.SecondWriter.besideStack(

@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
@@ -25,6 +26,24 @@ class OtherStacksTest {
     void deployProduction() {
         assertThat(cluster.deploy(stack("prod", "postgres:17", "/data", false)).warnings())
                 .noneMatch(warning -> warning.contains("also used"));
+    }
+
+    @Test
+    void anImportedStackThatAlreadySharesIsWarned() {
+        var context = new PlanContext(
+                Deploys.NOW, cluster.context().ids(), "alice", "", Optional.empty(), new RevisionOrigin.Imported());
+
+        Planned planned = StackPlanner.plan(
+                cluster.state(),
+                stack("preview", "postgres:17", "/data", false),
+                Deploys.PLAIN,
+                Contents.NONE,
+                context);
+
+        assertThat(planned)
+                .isInstanceOfSatisfying(
+                        Planned.Accepted.class,
+                        accepted -> assertThat(accepted.plan().warnings()).anyMatch(text -> text.startsWith(WARNING)));
     }
 
     @Test
