@@ -2,6 +2,7 @@ package io.stackctl.cluster.reason;
 
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +25,8 @@ final class LegacyTaskText {
     private static final Pattern NAMESPACE_OWNER = pattern("waiting to join the namespaces of ([^,]*).*");
     private static final Pattern LEASE_HOLDER =
             pattern("task (\\S+) may still run on node ([^ ,]+)(, which could not stop)?.*");
+    private static final Pattern FOREIGN_WRITER =
+            pattern("container (\\S+), which is not part of the cluster, can write to volume (\\S+)");
     private static final Pattern UNHEALTHY = pattern("unhealthy(?:: )?(.*)");
     private static final Pattern EXIT =
             pattern("task: non-zero exit \\((-?\\d{1,9})\\)(: " + STOPPED_UNHEALTHY + ")?(?:: |\\z)(.*)");
@@ -103,7 +106,16 @@ final class LegacyTaskText {
         };
     }
 
+    /** Formats before 12 hold a foreign writer only as this sentence. */
+    static Optional<ForeignWriter> foreignWriter(String text) {
+        Matcher match = FOREIGN_WRITER.matcher(text);
+        return match.matches() ? Optional.of(new ForeignWriter(match.group(1), match.group(2))) : Optional.empty();
+    }
+
     static TaskWarning.Kind warningKind(String text) {
+        if (foreignWriter(text).isPresent()) {
+            return TaskWarning.Kind.FOREIGN_WRITER;
+        }
         return text.startsWith("a task was started by an earlier version, and its Docker socket")
                 ? TaskWarning.Kind.OUTDATED_SOCKET
                 : TaskWarning.Kind.OTHER;

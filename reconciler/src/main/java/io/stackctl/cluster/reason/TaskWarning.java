@@ -1,14 +1,32 @@
 package io.stackctl.cluster.reason;
 
-/** A problem that does not prevent a task from running. */
-public record TaskWarning(Kind kind, String text) {
+import java.util.Optional;
+
+/**
+ * A problem that does not prevent a task from running.
+ *
+ * @param storedWriter present exactly for {@link Kind#FOREIGN_WRITER}; {@link ForeignWriter#of} also reads untyped warnings
+ */
+public record TaskWarning(Kind kind, String text, Optional<ForeignWriter> storedWriter) {
     /** What the warning means for decisions. */
     public enum Kind {
         /** Only the text is known. */
         UNTYPED,
         /** The container was created before nodes mounted the cluster's Docker socket. */
         OUTDATED_SOCKET,
-        OTHER
+        OTHER,
+        /** A container outside the cluster can write to the task's volume. */
+        FOREIGN_WRITER
+    }
+
+    public TaskWarning {
+        if (storedWriter.isPresent() != (kind == Kind.FOREIGN_WRITER)) {
+            throw new IllegalArgumentException("a warning has a writer exactly if its kind is FOREIGN_WRITER");
+        }
+    }
+
+    public TaskWarning(Kind kind, String text) {
+        this(kind, text, Optional.empty());
     }
 
     public static TaskWarning other(String text) {
@@ -17,6 +35,15 @@ public record TaskWarning(Kind kind, String text) {
 
     public static TaskWarning untyped(String text) {
         return new TaskWarning(Kind.UNTYPED, text);
+    }
+
+    /** Returns a copy in which the kind and the writer of an untyped warning are those that its text describes. */
+    public TaskWarning decoded() {
+        return new TaskWarning(decodedKind(), text, ForeignWriter.of(this));
+    }
+
+    public TaskWarning withText(String other) {
+        return new TaskWarning(kind, other, storedWriter);
     }
 
     /** The kind, which for an untyped warning is the one that its text describes. */

@@ -2,9 +2,11 @@ package io.stackctl.wire;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.ForeignWriter;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskWarning;
+import io.stackctl.wire.proto.ForeignWriterMessage;
 import io.stackctl.wire.proto.HostPortMessage;
 import io.stackctl.wire.proto.PhaseMessage;
 import io.stackctl.wire.proto.StatusMessage;
@@ -18,8 +20,6 @@ public final class StatusCodec {
     private static final EnumTable<Phase, PhaseMessage> PHASE = EnumTable.of(Phase.class, PhaseMessage.class, "PHASE_");
     private static final EnumTable<TaskActivity.Kind, TaskActivityMessage> ACTIVITY =
             EnumTable.of(TaskActivity.Kind.class, TaskActivityMessage.class, "TASK_ACTIVITY_");
-    private static final EnumTable<TaskWarning.Kind, TaskWarningMessage> WARNING =
-            EnumTable.of(TaskWarning.Kind.class, TaskWarningMessage.class, "TASK_WARNING_");
 
     private StatusCodec() {}
 
@@ -33,7 +33,17 @@ public final class StatusCodec {
                 .setActivity(ACTIVITY.toMessage(status.activity().kind()));
         status.storedError().ifPresent(error -> TaskReasonCodec.write(error, message));
         if (status.typedWarnings().stream().anyMatch(warning -> warning.kind() != TaskWarning.Kind.UNTYPED)) {
-            status.typedWarnings().forEach(warning -> message.addWarningKinds(WARNING.toMessage(warning.kind())));
+            status.typedWarnings().forEach(warning -> message.addWarningKinds(toMessage(warning.kind())));
+        }
+        for (int index = 0; index < status.typedWarnings().size(); index++) {
+            ForeignWriter writer =
+                    status.typedWarnings().get(index).storedWriter().orElse(null);
+            if (writer != null) {
+                message.addForeignWriters(ForeignWriterMessage.newBuilder()
+                        .setWarning(index)
+                        .setContainer(writer.container())
+                        .setVolume(writer.volume()));
+            }
         }
         status.exitCode().ifPresent(message::setExitCode);
         status.container().ifPresent(message::setContainer);
@@ -47,6 +57,23 @@ public final class StatusCodec {
                 .addAllWarnings(status.warnings())
                 .addAllAnonymousVolumes(Pairs.toMessages(status.anonymousVolumes()))
                 .build();
+    }
+
+    private static TaskWarningMessage toMessage(TaskWarning.Kind kind) {
+        return switch (kind) {
+            case UNTYPED, FOREIGN_WRITER -> TaskWarningMessage.TASK_WARNING_UNTYPED;
+            case OUTDATED_SOCKET -> TaskWarningMessage.TASK_WARNING_OUTDATED_SOCKET;
+            case OTHER -> TaskWarningMessage.TASK_WARNING_OTHER;
+        };
+    }
+
+    private static TaskWarning.Kind warningKind(TaskWarningMessage message) throws DecodeException {
+        return switch (message) {
+            case TASK_WARNING_UNTYPED -> TaskWarning.Kind.UNTYPED;
+            case TASK_WARNING_OUTDATED_SOCKET -> TaskWarning.Kind.OUTDATED_SOCKET;
+            case TASK_WARNING_OTHER -> TaskWarning.Kind.OTHER;
+            case UNRECOGNIZED -> throw new DecodeException("unknown kind of task warning: upgrade this node");
+        };
     }
 
     public static Status fromMessage(StatusMessage message) throws DecodeException {
@@ -78,9 +105,20 @@ public final class StatusCodec {
         var warnings = new ArrayList<TaskWarning>();
         for (int index = 0; index < message.getWarningsCount(); index++) {
             TaskWarning.Kind kind = index < message.getWarningKindsCount()
-                    ? WARNING.fromMessage(message.getWarningKinds(index))
+                    ? warningKind(message.getWarningKinds(index))
                     : TaskWarning.Kind.UNTYPED;
             warnings.add(new TaskWarning(kind, message.getWarnings(index)));
+        }
+        for (ForeignWriterMessage writer : message.getForeignWritersList()) {
+            int index = writer.getWarning();
+            if (index < 0 || index >= warnings.size()) {
+                throw new DecodeException("a foreign writer refers to warning " + index + ", which does not exist");
+            }
+            warnings.set(
+                    index,
+                    new ForeignWriter(writer.getContainer(), writer.getVolume())
+                            .warning()
+                            .withText(message.getWarnings(index)));
         }
         return warnings;
     }

@@ -128,7 +128,7 @@ public final class TaskRows {
         for (NamedTask entry : rows.tasks(filters)) {
             if (entry.task().shouldRun()) {
                 for (TaskWarning warning : rows.warnings(entry)) {
-                    var key = new TaskWarning(warning.decodedKind(), Cells.oneLine(warning.text()));
+                    var key = warning.decoded().withText(Cells.oneLine(warning.text()));
                     names.computeIfAbsent(key, _ -> new ArrayList<>()).add(entry.name());
                 }
             }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.reason.ForeignWriter;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
@@ -57,9 +58,7 @@ public final class StatusReports {
                 Optional.empty(),
                 reported.hostPorts().stream().limit(Limits.HOST_PORTS).toList(),
                 reported.processExited(),
-                reported.typedWarnings().stream()
-                        .map(warning -> new TaskWarning(warning.kind(), truncate(warning.text())))
-                        .toList(),
+                reported.typedWarnings().stream().map(StatusReports::truncate).toList(),
                 sanitizedAnonymousVolumes(state, reported));
     }
 
@@ -73,6 +72,14 @@ public final class StatusReports {
                     .forEach(volume -> volumes.put(volume.getKey(), volume.getValue()));
         }
         return volumes;
+    }
+
+    private static TaskWarning truncate(TaskWarning warning) {
+        return new TaskWarning(
+                warning.kind(),
+                truncate(warning.text()),
+                warning.storedWriter()
+                        .map(writer -> new ForeignWriter(truncate(writer.container()), truncate(writer.volume()))));
     }
 
     private static TaskError truncate(TaskError error) {

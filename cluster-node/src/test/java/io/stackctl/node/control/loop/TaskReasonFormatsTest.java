@@ -10,6 +10,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.reason.ForeignWriter;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.TaskWarning;
@@ -49,6 +50,23 @@ class TaskReasonFormatsTest {
         assertThat(task.waitReason()).contains(STORAGE);
         assertThat(task.status().unhealthy()).isTrue();
         assertThat(task.status().activity().isProcessStarted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 11, 12})
+    void aForeignWriterIsDecodedFromItsSentenceOnlyBelowFormat12(int format) throws DecodeException {
+        var writer = new ForeignWriter("shop-db-1", "shop_data");
+        var lookalike = TaskWarning.other(writer.warning().text());
+        Status status = UNHEALTHY.withTypedWarnings(List.of(TaskWarning.other("no swap limit"), writer.warning()));
+
+        TaskWarning stored = readBy(format, report(assigned, status).orElseThrow())
+                .status()
+                .typedWarnings()
+                .getLast();
+
+        assertThat(stored.kind()).isEqualTo(format < 12 ? TaskWarning.Kind.UNTYPED : TaskWarning.Kind.FOREIGN_WRITER);
+        assertThat(stored.decoded()).isEqualTo(writer.warning());
+        assertThat(ForeignWriter.of(lookalike)).isEmpty();
     }
 
     @Test
