@@ -374,7 +374,7 @@ public final class RestorePlanner {
         if (options.asStack().isEmpty() && users.of(volume).isEmpty()) {
             warnings.add("no service mounts volume " + volume
                     + "; if it was renamed, copy the restored data with `stackctl volume export " + volume
-                    + " | stackctl volume import --replace NEW_NAME`");
+                    + " | stackctl volume import --replace NEW_NAME`, which keeps the data that it replaces");
         }
     }
 

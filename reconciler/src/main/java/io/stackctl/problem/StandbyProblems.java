@@ -83,16 +83,25 @@ final class StandbyProblems {
             found.addUnresolved(ProblemKind.STANDBY, group.name());
             return;
         }
-        Remedy remedy = group.standby().copy().isPresent()
-                ? Remedy.run(
-                        "bring its node back, or give up the writes since the last copy with",
-                        "volume",
-                        "promote",
-                        group.name())
-                : Remedy.of("bring its node back, or restore a backup");
+        Remedy remedy = lostSourceRemedy(group);
         // Another occurrence, so that a webhook that knows of the stale copy also learns of the outage.
         found.add(problem(group, Problem.Severity.CRITICAL, "does not fail over: " + cause.get(), remedy)
                 .withOccurrence(1));
+    }
+
+    /** A promotion is refused if the standby's node is lost too, and needs {@code --force} for an outdated copy. */
+    private Remedy lostSourceRemedy(StandbyGroup group) {
+        Optional<StandbyState.Copy> copy = group.standby().copy();
+        if (copy.isEmpty()) {
+            return Remedy.of("bring its node back, or restore a backup");
+        }
+        if (isLost(new NodeId(copy.get().node()))) {
+            return Remedy.of("bring back its node, or the node that has its standby");
+        }
+        String introduction = "bring its node back, or give up the writes since the last copy with";
+        return copy.get().outdated()
+                ? Remedy.run(introduction, "volume", "promote", group.name(), "--force")
+                : Remedy.run(introduction, "volume", "promote", group.name());
     }
 
     private void checkCopy(StandbyGroup group) {
@@ -200,10 +209,14 @@ final class StandbyProblems {
         var from = new NodeId(failover.from());
         String renamed = group.names().containsAll(names) ? "" : "; the old copy is now " + String.join(", ", names);
         String read = failover.lossless() ? "" : StandbyText.readOldCopy(state, names, from) + "; ";
+        boolean suggestsExport = !failover.lossless() && state.nodes().contains(from);
+        String inspect = suggestsExport
+                ? ""
+                : "to see the copies, run stackctl volume inspect " + String.join(" ", names) + "; ";
         boolean isDown = state.nodes().contains(from) && isLost(from);
         Remedy remedy = Remedy.run(
-                read + "when " + (isDown && failover.lossless() ? "the old node is back and " : "")
-                        + "you no longer need the old copy, run",
+                read + inspect + "when " + (isDown && failover.lossless() ? "the old node is back and " : "")
+                        + "you no longer need the old copy, delete it with",
                 "volume",
                 "rm",
                 "--node",

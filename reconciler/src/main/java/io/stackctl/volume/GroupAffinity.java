@@ -173,7 +173,7 @@ final class GroupAffinity {
                 .filter(group -> group.members().size() > 1)
                 .flatMap(group -> locate(state, group) instanceof Result.NoCommonNode(var reason)
                         ? Optional.of("services " + list(group.names())
-                                + " need the same node, but cannot be placed together: " + reason)
+                                + " need the same node, but cannot be placed together: " + reason.get())
                         : Optional.empty());
     }
 

@@ -25,6 +25,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -43,12 +45,18 @@ final class GroupLocation {
         /** No node has been chosen yet: the group has no task on any of the {@code nodes} that could run it. */
         record Undecided(SortedSet<NodeId> nodes) implements Result {}
 
-        /** No node can run the whole group. {@code reason} includes the remedy. */
-        record NoCommonNode(String reason) implements Result {}
+        /**
+         * No node can run the whole group. {@code reason} includes the remedy. It is computed on demand, because
+         * checking a move locates the group again.
+         */
+        record NoCommonNode(Supplier<String> reason) implements Result {}
     }
 
     /** The nodes that a member's task must not leave, because of a volume or of something that the cluster cannot move. */
     private record NodePin(String service, SortedSet<NodeId> nodes, Optional<String> volume) {}
+
+    /** Trying a move reads all tasks. */
+    private static final int MAX_TRIED_COPIES = 3;
 
     private final ClusterState state;
     private final VolumeIndex index;
@@ -78,7 +86,7 @@ final class GroupLocation {
                 .findFirst();
         if (conflicting.isPresent()) {
             return new Result.NoCommonNode(
-                    "the replicas of " + conflicting.get().name()
+                    () -> "the replicas of " + conflicting.get().name()
                             + " cannot share a node, because of max_replicas_per_node or a host-mode port; run fewer replicas");
         }
         var allowed = state.nodes()
@@ -90,13 +98,14 @@ final class GroupLocation {
                 .toList();
         if (allowed.isEmpty()) {
             return new Result.NoCommonNode(
-                    "no node satisfies all of their placement constraints; change the constraints or the nodes' labels");
+                    () ->
+                            "no node satisfies all of their placement constraints; change the constraints or the nodes' labels");
         }
         var nodes = new TreeSet<NodeId>();
         allowed.stream().filter(this::isLargeEnough).forEach(node -> nodes.add(node.id()));
         if (nodes.isEmpty()) {
             return new Result.NoCommonNode(
-                    "no node is large enough for all of their reservations; lower the reservations");
+                    () -> "no node is large enough for all of their reservations; lower the reservations");
         }
         var pins = singleNodeMembers.stream().flatMap(this::pins).toList();
         return pins.isEmpty() ? withMostTasks(nodes) : locateByPins(pins, nodes);
@@ -106,18 +115,22 @@ final class GroupLocation {
         var nodes = new TreeSet<>(pins.getFirst().nodes());
         var narrowest = pins.getFirst();
         for (var pin : pins) {
+            var earlier = new TreeSet<>(nodes);
             boolean narrows = nodes.retainAll(pin.nodes());
             if (nodes.isEmpty()) {
-                return new Result.NoCommonNode(describe(narrowest) + ", but " + describe(pin) + "; "
-                        + remedy(isMovable(pin) ? pin : narrowest));
+                NodePin other = narrowest;
+                return new Result.NoCommonNode(
+                        () -> describe(other) + ", but " + describe(pin) + "; " + unite(other, pin, earlier, eligible));
             }
             narrowest = narrows ? pin : narrowest;
         }
         // The data of a removed node still counts until an operator runs `stackctl volume forget`.
         nodes.removeIf(node -> state.nodes().contains(node) && !eligible.contains(node));
         if (nodes.isEmpty()) {
-            return new Result.NoCommonNode(describe(narrowest)
-                    + ", which their constraints or reservations exclude; change those, or " + remedy(narrowest));
+            NodePin excluded = narrowest;
+            return new Result.NoCommonNode(() -> describe(excluded)
+                    + ", which their constraints or reservations exclude; change those, or "
+                    + relocation(excluded, node -> eligible.contains(node)).orElseGet(() -> withoutMove(excluded)));
         }
         return new Result.OnNode(
                 nodes.first(),
@@ -260,14 +273,52 @@ final class GroupLocation {
                 .isPresent();
     }
 
-    private String remedy(NodePin pin) {
-        return isMovable(pin)
-                ? VolumeRemedies.ofAny(state, pin.volume().orElseThrow(), pin.nodes())
-                        .move()
-                : "copy what " + pin.service() + " needs to the other node, "
-                        + pin.volume()
-                                .map(volume -> "stop the service, run `stackctl volume forget " + volume + "`, ")
-                                .orElse("")
-                        + "and constrain the service to that node";
+    /** Brings the data of two pins that have no node in common together. {@code earlier} suit all pins before {@code pin}. */
+    private String unite(NodePin narrowest, NodePin pin, SortedSet<NodeId> earlier, SortedSet<NodeId> eligible) {
+        return relocation(pin, node -> earlier.contains(node) && eligible.contains(node))
+                .or(() -> relocation(narrowest, node -> pin.nodes().contains(node) && eligible.contains(node)))
+                .orElseGet(() -> withoutMove(narrowest, pin));
+    }
+
+    /** Empty if the cluster would refuse to move the pin's volume to any of the {@code wanted} nodes. */
+    private Optional<String> relocation(NodePin pin, Predicate<NodeId> wanted) {
+        if (!isMovable(pin)) {
+            return Optional.empty();
+        }
+        return pin.nodes().stream()
+                .limit(MAX_TRIED_COPIES)
+                .flatMap(from ->
+                        VolumeReasons.relocation(
+                                state, pin.volume().orElseThrow(), from, node -> wanted.test(node.id()))
+                                .stream())
+                .findFirst();
+    }
+
+    private String withoutMove(NodePin... pins) {
+        return Stream.of(pins)
+                .flatMap(pin -> onRemovedNode(pin).stream())
+                .findFirst()
+                .or(() -> Stream.of(pins)
+                        .filter(pin -> !isMovable(pin))
+                        .findFirst()
+                        .map(this::copyByHand))
+                .orElse("move the data once its node is up and a node that suits all of them can take it");
+    }
+
+    private Optional<String> onRemovedNode(NodePin pin) {
+        return pin.volume()
+                .filter(_ -> pin.nodes().stream().noneMatch(state.nodes()::contains))
+                .map(volume -> VolumeRemedies.ofAny(state, volume, pin.nodes()).reclaimOrForget());
+    }
+
+    private String copyByHand(NodePin pin) {
+        return "copy what " + pin.service() + " needs to the other node, "
+                + pin.volume()
+                        .filter(volume -> !VolumeReasons.isNew(state, volume))
+                        .map(volume -> "stop the service, "
+                                + VolumeRemedies.ofAny(state, volume, pin.nodes())
+                                        .retire() + ", ")
+                        .orElse("")
+                + "and constrain the service to that node";
     }
 }

@@ -259,6 +259,11 @@ class ClusterVolumeTransferTest {
         manager.good("volume", "move", "--replace", "care_data", target.name());
         assertInUseOn(target, "care");
 
+        String kept = manager.good("volume", "ls", "-q", "--filter", "name=care_data.replaced-")
+                .strip();
+        assertThat(data(target, kept).resolve("stale")).hasContent("x");
+        manager.good("volume", "rm", kept);
+
         refused(manager.run("volume", "rm", "care_data"), "several copies");
         manager.good("volume", "rm", "--node", source.name(), "care_data");
         assertThat(data(source, "care_data")).doesNotExist();

@@ -167,8 +167,14 @@ final class SoakOperator {
                 .findFirst()
                 .orElse("");
         assertThat(recovery).as("the recovery command in %s", losses).contains("stackctl ");
+        // If the new volume has been used before, the advice only saves the data, and importing it is the user's
+        // choice.
+        String script = recovery.contains("volume import")
+                ? recovery
+                : "cd '%1$s'; rm -f %2$s.tar; %3$s; stackctl volume import --replace %4$s %2$s.tar"
+                        .formatted(directory, qualified(old), recovery, qualified(stack.uploads));
         client.paused(() -> {
-            cluster.run(recovery, manager -> shell(manager, recovery), Set.of(0), () -> false);
+            cluster.run(script, manager -> shell(manager, script), Set.of(0), () -> false);
             ledger.replace(stack.uploads, ledger.snapshot(old));
         });
         cluster.runUnless(

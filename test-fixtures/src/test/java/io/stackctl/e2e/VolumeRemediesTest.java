@@ -2,6 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.fixtures.PrintedCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -212,6 +213,8 @@ class VolumeRemediesTest {
 
         String moved = a.follow(a.refused("node update --availability drain --wait b"), "volume move", "NODE -> a");
         assertThat(a.dataOf(db)).isEqualTo("b");
+        assertThat(PrintedCommand.allIn(moved).getFirst().arguments()).containsExactly("volume", "inspect", data);
+        assertThat(a.follow(moved, "volume inspect")).contains(b.volumes.directory());
         a.follow(moved, "volume rm");
         assertThat(b.volumes.find(data)).isEmpty();
 

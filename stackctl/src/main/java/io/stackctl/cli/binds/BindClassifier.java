@@ -62,7 +62,7 @@ final class BindClassifier {
         if (isVolumeRoot && Files.isRegularFile(source.path())) {
             throw BindProblem.invalid(
                     "`" + source.name() + "` is a file here, but an earlier deploy made it a volume",
-                    "bind the file with `x-bind: upload`, or remove the stack and delete the volume with `stackctl volume rm`");
+                    "bind the file with `x-bind: upload`, or remove the stack, save the volume with `stackctl volume export`, and delete it with `stackctl volume rm`");
         }
         var choice = source.explicitBindMode().filter(value -> history.boundDirectly() || value.equals("data"));
         var outcome = choice.isPresent()

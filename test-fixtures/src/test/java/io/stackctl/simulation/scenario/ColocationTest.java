@@ -182,6 +182,19 @@ class ColocationTest {
     }
 
     @Test
+    void noMoveToADrainedNodeIsSuggested() {
+        converges("proxy good:1 replicas=1 volume=logs node=n0", "db good:3 replicas=1 volume=data node=n1");
+        converges(PROXY + " volume=logs", APP, DB + " volume=data");
+
+        steps.accepted(new OperatorCommand.Drain(1, true));
+        steps.accepted(new OperatorCommand.Wait(5_000));
+
+        assertThat(warning("proxy").orElseThrow())
+                .contains("stackctl volume move a_data NODE")
+                .doesNotContain("volume move a_logs");
+    }
+
+    @Test
     void aVolumeMoveLeavesAMemberWithItsHostPath() {
         converges(PROXY + " volume=path.srv", APP, DB + " volume=data");
         var home = nodes("proxy").getFirst();

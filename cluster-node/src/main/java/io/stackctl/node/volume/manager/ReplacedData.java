@@ -35,14 +35,14 @@ record ReplacedData(Publisher publisher, NodeId node, List<String> reported) {
             return;
         }
         String hostname = VolumeReasons.name(publisher.state(), node);
-        String option = "--node " + VolumeRemedies.nodeArgument(publisher.state(), node);
+        String nodeArgument = VolumeRemedies.nodeArgument(publisher.state(), node);
         client.reportStep("Kept the previous data of node " + hostname + " as " + String.join(", ", kept.values()));
         for (Map.Entry<String, String> entry : kept.entrySet()) {
             String file = entry.getValue() + ".tar";
-            client.reportStep(
-                    "To read it, run `stackctl volume export " + option + " -o " + file + " " + entry.getValue()
-                            + "`. To put it back in place of the new data, which is then kept in turn, also run `stackctl volume import --replace "
-                            + option + " " + entry.getKey() + " " + file + "`");
+            client.reportStep("To read it, run `stackctl volume export --node " + nodeArgument + " -o " + file + " "
+                    + entry.getValue()
+                    + "`. To put it back in place of the new data, which is then kept in turn, also run `stackctl volume import --replace --node "
+                    + nodeArgument + " " + entry.getKey() + " " + file + "`");
         }
         for (String name : reported) {
             if (!kept.containsValue(name)) {

@@ -127,7 +127,8 @@ record VolumeTransfer(
 
     static String movedMessage(ClusterState state, List<String> volumes, NodeId from, NodeId to) {
         return "Moved " + String.join(", ", volumes) + " to node " + VolumeReasons.name(state, to)
-                + ". The old copy stays until you run: stackctl volume rm --node "
+                + ". The old copy stays, as `stackctl volume inspect " + String.join(" ", volumes)
+                + "` shows. To delete it, run: stackctl volume rm --node "
                 + VolumeRemedies.nodeArgument(state, from) + " " + String.join(" ", volumes);
     }
 
