@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ final class CheckedLogStorage implements LogStorage {
     private final Runnable beforeWrite;
     private final VoterHistory voters;
     private final LogResetMarker resetMarker;
+    private final AcknowledgedLength acknowledged;
     private boolean opened;
     /**
      * Caches the last entry written. jraft asks for its term for every heartbeat to every follower and before sending
@@ -34,8 +36,9 @@ final class CheckedLogStorage implements LogStorage {
             DiskSpace space,
             Runnable beforeWrite,
             VoterHistory voters,
-            LogResetMarker resetMarker) {
-        this.resetMarker = resetMarker;
+            Path directory) {
+        resetMarker = new LogResetMarker(directory);
+        acknowledged = new AcknowledgedLength(directory);
         this.encryption = encryption;
         this.beforeWrite = beforeWrite;
         this.voters = voters;
@@ -107,8 +110,19 @@ final class CheckedLogStorage implements LogStorage {
         int count = storage.appendEntries(entries);
         if (checkWrite(count == entries.size()) && !entries.isEmpty()) {
             lastWrittenEntry = entries.getLast();
+            return markAcknowledged() ? count : 0;
         }
         return count;
+    }
+
+    private boolean markAcknowledged() {
+        try {
+            acknowledged.advance();
+            return true;
+        } catch (IOException failure) {
+            fatalErrors.report(space.explain("cannot write the Raft log (" + failure + ")"));
+            return false;
+        }
     }
 
     @Override
@@ -136,11 +150,12 @@ final class CheckedLogStorage implements LogStorage {
             if (inProgress) {
                 resetMarker.create();
             } else {
+                acknowledged.restart();
                 resetMarker.delete();
             }
             return true;
         } catch (IOException failure) {
-            fatalErrors.report(space.explain("cannot reset the Raft log (" + failure + ")"));
+            fatalErrors.report(space.explain("cannot prepare the Raft log (" + failure + ")"));
             return false;
         }
     }

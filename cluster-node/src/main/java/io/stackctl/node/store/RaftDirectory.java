@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *   identity    the directory's format and owner, whether the log was ever opened, and the voters removed by recovery
  *   key         the keys that encrypt the log and snapshots (see KeyFile); mode 0600
  *   log/        RocksDB
+ *   log-acknowledged   see AcknowledgedLength
  *   log-reset   see LogResetMarker
  *   torn-log    see TornLogTail
  *   meta/       term and vote

@@ -34,8 +34,7 @@ final class StorageFactory implements JRaftServiceFactory {
     @Override
     public LogStorage createLogStorage(String uri, RaftOptions options) {
         var storage = standard.createLogStorage(uri, options);
-        log = new CheckedLogStorage(
-                storage, encryption, fatalErrors, space, beforeWrite, voters, new LogResetMarker(Path.of(uri)));
+        log = new CheckedLogStorage(storage, encryption, fatalErrors, space, beforeWrite, voters, Path.of(uri));
         return log;
     }
 

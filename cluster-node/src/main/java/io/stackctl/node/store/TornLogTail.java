@@ -2,122 +2,91 @@ package io.stackctl.node.store;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.stream.Stream;
-import java.util.zip.CRC32C;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * A file system can record a file's new length before its data. After a power cut, the record that was being written then ends
- * in zeros, which RocksDB takes for corruption. That write was never acknowledged, because its sync did not return.
- *
- * The log consists of blocks, and a record of fragments, none of which crosses a block. A fragment's header has a masked
- * CRC-32C of its type and data (4 bytes), its length (2) and its type (1).
+ * A file system can record a file's new length before its data. After a power cut, the record that was being written then has
+ * zeros in it. That write was never acknowledged, because its sync did not return. Storage that loses synced data leaves the
+ * same zeros in acknowledged records, and RocksDB silently skips them if they start between two records.
  */
-/** Removes an incomplete last record from RocksDB's newest write-ahead log, and leaves any other damage for it to refuse. */
+/** Removes an unfinished write from RocksDB's newest write-ahead log, and refuses a log that may have lost more. */
 final class TornLogTail {
     private static final Logger LOG = LoggerFactory.getLogger(TornLogTail.class);
-    private static final int SECTOR_BYTES = 512;
-    private static final int BLOCK_BYTES = 32 << 10;
-    private static final int HEADER_BYTES = 7;
-    private static final int WHOLE_RECORD = 1;
-    private static final int LAST_FRAGMENT = 4;
-    private static final int CHECKSUM_MASK = 0xa282ead8;
 
     private TornLogTail() {}
 
     /** Saves the log as {@code copy} before it changes it. */
-    static void repair(Path directory, Path copy) throws IOException {
-        Optional<Path> newest = newestLog(directory);
+    static void repair(Path directory, Path copy) throws IOException, StoreException {
+        Optional<Path> newest = WriteAheadLog.newest(directory);
         if (newest.isEmpty()) {
             return;
         }
-        try (var file = FileChannel.open(newest.get(), StandardOpenOption.READ, StandardOpenOption.WRITE);
+        Path log = newest.get();
+        Optional<WriteAheadLog.Damage> found = firstDamage(log);
+        if (found.isEmpty()) {
+            return;
+        }
+        WriteAheadLog.Damage damage = found.get();
+        OptionalLong acknowledged = new AcknowledgedLength(directory).read(log);
+        if (damage.hasBlankSector() && isUnfinishedWrite(damage, acknowledged)) {
+            cut(log, damage.start(), copy);
+        } else if (damage.hasBlankSector() || isInAcknowledgedPart(damage, acknowledged, Files.size(log))) {
+            throw refusal(log, damage.start());
+        }
+        // Otherwise RocksDB drops a record that the end of the file cuts short, and refuses any other damage.
+    }
+
+    private static Optional<WriteAheadLog.Damage> firstDamage(Path log) throws IOException {
+        try (var file = FileChannel.open(log);
                 var arena = Arena.ofConfined()) {
-            OptionalInt torn = tornRecord(file.map(FileChannel.MapMode.READ_ONLY, 0, file.size(), arena)
-                    .asByteBuffer()
-                    .order(ByteOrder.LITTLE_ENDIAN));
-            if (torn.isEmpty()) {
-                return;
-            }
-            Files.copy(newest.get(), copy, StandardCopyOption.REPLACE_EXISTING);
-            try (var saved = FileChannel.open(copy)) {
-                saved.force(true);
-            }
-            file.truncate(torn.getAsInt()).force(true);
+            return new WriteAheadLog(file.map(FileChannel.MapMode.READ_ONLY, 0, file.size(), arena)
+                            .asByteBuffer())
+                    .firstDamage();
+        }
+    }
+
+    private static boolean isUnfinishedWrite(WriteAheadLog.Damage damage, OptionalLong acknowledged) {
+        // A mark that lies before intact entries is outdated, and says nothing about what follows them.
+        boolean isMarkCurrent = acknowledged.isPresent() && acknowledged.getAsLong() >= damage.entriesEnd();
+        return isMarkCurrent ? acknowledged.getAsLong() <= damage.start() : damage.isInLastRecord();
+    }
+
+    /** A log that is shorter than its mark was cut by the operator, or copied while it was written. */
+    private static boolean isInAcknowledgedPart(WriteAheadLog.Damage damage, OptionalLong acknowledged, long size) {
+        long end = acknowledged.orElse(0);
+        return damage.start() < end && end <= size;
+    }
+
+    private static void cut(Path log, int length, Path copy) throws IOException {
+        Files.copy(log, copy, StandardCopyOption.REPLACE_EXISTING);
+        try (var saved = FileChannel.open(copy)) {
+            saved.force(true);
+        }
+        try (var file = FileChannel.open(log, StandardOpenOption.WRITE)) {
+            long removed = file.size() - length;
+            file.truncate(length).force(true);
             LOG.warn(
-                    "removed an incomplete last record from {}, as a power cut leaves it; the original is {}",
-                    newest.get(),
+                    "removed an unfinished write of {} bytes from {}, as a power cut leaves it; the original is {}",
+                    removed,
+                    log,
                     copy);
         }
     }
 
-    private static Optional<Path> newestLog(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.toFile().getName())
-                    .filter(name -> name.matches("[0-9]+\\.log"))
-                    .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
-                    .map(directory::resolve);
-        }
-    }
-
-    /** The start of the first invalid record, if it is zero from a sector boundary to the end of the file. */
-    private static OptionalInt tornRecord(ByteBuffer log) {
-        int zerosFrom = Math.ceilDiv(lengthWithoutZeros(log), SECTOR_BYTES) * SECTOR_BYTES;
-        int record = 0;
-        int position = 0;
-        while (zerosFrom < log.limit() && position + HEADER_BYTES <= log.limit()) {
-            int blockEnd = (position / BLOCK_BYTES + 1) * BLOCK_BYTES;
-            if (position + HEADER_BYTES > blockEnd) {
-                position = blockEnd;
-                continue;
-            }
-            int end = position + HEADER_BYTES + Short.toUnsignedInt(log.getShort(position + Integer.BYTES));
-            if (end > Math.min(blockEnd, log.limit())) {
-                return OptionalInt.empty();
-            }
-            if (!hasValidChecksum(log, position, end)) {
-                // More data after a record's end means that the record was synced.
-                boolean isLast = end == log.limit() || !endsRecord(log, position);
-                return isLast && zerosFrom < end ? OptionalInt.of(record) : OptionalInt.empty();
-            }
-            if (endsRecord(log, position)) {
-                record = end;
-            }
-            position = end;
-        }
-        return OptionalInt.empty();
-    }
-
-    private static int lengthWithoutZeros(ByteBuffer log) {
-        int length = log.limit();
-        while (length > 0 && log.get(length - 1) == 0) {
-            length--;
-        }
-        return length;
-    }
-
-    private static boolean endsRecord(ByteBuffer log, int fragment) {
-        byte type = log.get(fragment + HEADER_BYTES - 1);
-        return type == WHOLE_RECORD || type == LAST_FRAGMENT;
-    }
-
-    private static boolean hasValidChecksum(ByteBuffer log, int fragment, int end) {
-        var checksum = new CRC32C();
-        checksum.update(log.duplicate().position(fragment + HEADER_BYTES - 1).limit(end));
-        return Integer.rotateRight((int) checksum.getValue(), 15) + CHECKSUM_MASK == log.getInt(fragment);
+    private static StoreException refusal(Path log, int intact) throws IOException {
+        return new StoreException("the Raft log " + log + " is damaged, and its last " + (Files.size(log) - intact)
+                + " bytes may hold acknowledged changes. Check the disk, and keep a copy of the file. To continue"
+                + " without these bytes, run `truncate -s " + intact + " '" + log.toAbsolutePath()
+                + "'` and start the daemon. If the cluster has other managers, first make sure that all of them are"
+                + " running: this manager then gets the changes back from them. If this is the only manager, the"
+                + " changes are lost: repeat your latest deploys, or restore a backup of the cluster instead");
     }
 }

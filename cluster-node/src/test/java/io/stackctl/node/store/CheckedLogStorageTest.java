@@ -33,7 +33,7 @@ class CheckedLogStorageTest {
                 new DiskSpace(directory),
                 () -> {},
                 new VoterHistory(),
-                new LogResetMarker(directory.resolve("log")));
+                directory.resolve("log"));
         assertThat(log.appendEntry(written)).isTrue();
         assertThat(log.getEntry(7)).isSameAs(written);
     }
@@ -56,7 +56,7 @@ class CheckedLogStorageTest {
                 new DiskSpace(directory),
                 () -> {},
                 new VoterHistory(),
-                new LogResetMarker(directory.resolve("log")));
+                directory.resolve("log"));
         var previous = new LogEntry(EntryType.ENTRY_TYPE_DATA);
         previous.setId(new LogId(7, 3));
         var next = new LogEntry(EntryType.ENTRY_TYPE_DATA);
