@@ -6,21 +6,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.reason.ForeignWriter;
+import io.stackctl.cluster.reason.TaskWarning;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.fixtures.RandomRecords;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Golden files with a log entry and a snapshot in each format, which every later version must be able to read. A format
@@ -31,6 +38,17 @@ class StoredFormatsTest {
     private static final Path DIRECTORY = Path.of("src/test/resources/store");
     private static final SnapshotFile SNAPSHOTS =
             new SnapshotFile(new SnapshotHeader(new DataCipher(new byte[DataCipher.KEY_BYTES]), SnapshotFile.NAME));
+    private static final Path FORMAT_12_SAMPLES = DIRECTORY.resolve("format-12-samples.entry");
+    private static final ForeignWriter WRITER = new ForeignWriter("backup", "data");
+    private static final StandbyState.Failover FAILOVER = new StandbyState.Failover(
+            "a", "b", Instant.ofEpochSecond(1_800_000_000), Instant.ofEpochSecond(1_800_000_060), false);
+    private static final List<StandbyState.OldCopy> OLD_COPIES = List.of(
+            new StandbyState.OldCopy(FAILOVER, Optional.of("data-kept")),
+            new StandbyState.OldCopy(FAILOVER, Optional.empty()));
+
+    static IntStream formats() {
+        return IntStream.rangeClosed(1, LogFormat.HIGHEST);
+    }
 
     private static Path entry(int format) {
         return DIRECTORY.resolve("format-" + format + ".entry");
@@ -45,7 +63,7 @@ class StoredFormatsTest {
     }
 
     @BeforeAll
-    static void update() throws IOException {
+    static void update() throws Exception {
         if (!Boolean.getBoolean("golden.update")) {
             return;
         }
@@ -69,6 +87,9 @@ class StoredFormatsTest {
                 .with(settings(LogFormat.HIGHEST))
                 .restoredAs(new Revision(811), transaction.at());
         SNAPSHOTS.write(snapshot(LogFormat.HIGHEST), new SnapshotFile.Snapshot(state, 900));
+        if (LogFormat.HIGHEST == 12) {
+            Files.write(FORMAT_12_SAMPLES, LogFormat.encode(format12Samples(), 12));
+        }
     }
 
     private static boolean puts(Change change) {
@@ -76,7 +97,7 @@ class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11})
+    @MethodSource("formats")
     void anEntryOfEachFormatIsStillRead(int format) throws Exception {
         var transaction = LogFormat.decode(Files.readAllBytes(entry(format)));
         assertThat(transaction.basedOn()).isEqualTo(new Revision(811));
@@ -87,7 +108,7 @@ class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11})
+    @MethodSource("formats")
     void aSnapshotOfEachFormatIsStillReadAndHoldsWhatTheEntryPut(int format) throws Exception {
         var snapshot = SNAPSHOTS.read(snapshot(format));
         var transaction = LogFormat.decode(Files.readAllBytes(entry(format)));
@@ -99,6 +120,80 @@ class StoredFormatsTest {
                                 .toList())
                         .with(settings(format))
                         .restoredAs(new Revision(811), transaction.at()));
+    }
+
+    @Test
+    void theFieldsOfFormat12AreRead() throws Exception {
+        Transaction stored = read(FORMAT_12_SAMPLES);
+
+        assertThat(standby(stored).oldCopies()).isEqualTo(OLD_COPIES);
+        assertThat(task(stored).status().typedWarnings()).containsExactly(WRITER.warning());
+        assertThat(stored).isEqualTo(format12Samples());
+    }
+
+    @Test
+    void aForeignWriterThatFormat11StoredAsTextIsRecognized() throws Exception {
+        Transaction stored = LogFormat.decode(LogFormat.encode(format12Samples(), 11));
+
+        TaskWarning warning = task(stored).status().typedWarnings().getFirst();
+        assertThat(warning.storedWriter()).isEmpty();
+        assertThat(warning.decoded()).isEqualTo(WRITER.warning());
+    }
+
+    @Test
+    void aStateOfFormat11MovesToFormat12AndThenStoresItsFields(@TempDir Path directory) throws Exception {
+        ClusterState released = SNAPSHOTS.read(snapshot(11)).state();
+        assertThat(standby(read(entry(11))).oldCopies()).isEmpty();
+
+        ClusterState upgraded = released.with(settings(12));
+        ClusterState changed = upgraded.with(read(FORMAT_12_SAMPLES).changes());
+
+        for (ClusterState state : List.of(upgraded, changed)) {
+            Path file = Files.createTempDirectory(directory, "state").resolve(SnapshotFile.NAME);
+            SNAPSHOTS.write(file, new SnapshotFile.Snapshot(state, 901));
+            assertThat(SNAPSHOTS.read(file).state()).isEqualTo(state);
+        }
+        assertThat(changed).isNotEqualTo(upgraded);
+    }
+
+    /** Adds the fields of format 12 to records of format 11. Random records may lack them, and have no known values. */
+    private static Transaction format12Samples() throws Exception {
+        Transaction released = read(entry(11));
+        StandbyState standby = standby(released).withFailover(FAILOVER).withOldCopies(OLD_COPIES);
+        Task task = task(released);
+        return new Transaction(
+                released.basedOn(),
+                released.at(),
+                "samples",
+                List.of(),
+                List.of(
+                        new Change.PutVolume(volume(released).withStandby(Optional.of(standby))),
+                        new Change.PutTask(
+                                task.reporting(task.status().withTypedWarnings(List.of(WRITER.warning()))))));
+    }
+
+    private static Transaction read(Path entry) throws Exception {
+        return LogFormat.decode(Files.readAllBytes(entry));
+    }
+
+    private static StandbyState standby(Transaction transaction) {
+        return volume(transaction).standby().orElseThrow();
+    }
+
+    private static LocalVolume volume(Transaction transaction) {
+        return first(transaction, Change.PutVolume.class).volume();
+    }
+
+    private static Task task(Transaction transaction) {
+        return first(transaction, Change.PutTask.class).task();
+    }
+
+    private static <T extends Change> T first(Transaction transaction, Class<T> kind) {
+        return transaction.changes().stream()
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
