@@ -95,7 +95,7 @@ class UnappliedSettingsTest {
     void anotherStackDoesNotInheritTheOptions() {
         run(NFS);
         var other = Specs.mounts(
-                Specs.service("other_db", "other_default"),
+                Specs.image(Specs.service("other_db", "other_default"), "exporter:1"),
                 LOCAL.container().mounts().getFirst());
         deploys.deploy(Specs.stack("other", other));
 
