@@ -24,4 +24,20 @@ class UptimesTest {
         assertThat(uptimes.interrupted(Duration.ofSeconds(secondsSinceAlive), liveRestore, exitCode))
                 .isEqualTo(interrupted);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-100, -10, false, 0, false",
+        "-100, -10, false, 1, false",
+        "-100, -10, true, 255, true",
+        "-100, 10, true, 0, false",
+        "-100, 10, false, 0, true"
+    })
+    void aNegativeUptimeIsNoEvidenceOfARestart(
+            int host, int engine, boolean liveRestore, int exitCode, boolean interrupted) {
+        var uptimes = new Uptimes(Duration.ofSeconds(host), Duration.ofSeconds(engine));
+
+        assertThat(uptimes.interrupted(Duration.ofSeconds(50), liveRestore, exitCode))
+                .isEqualTo(interrupted);
+    }
 }
