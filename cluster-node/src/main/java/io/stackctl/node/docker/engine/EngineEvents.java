@@ -5,7 +5,10 @@ import io.stackctl.node.docker.ContainerRuntime.EventStream;
 import io.stackctl.node.docker.EngineEvent;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.core.JacksonException;
@@ -15,8 +18,8 @@ import tools.jackson.databind.ObjectReader;
 
 /** Reads the engine's event stream, a sequence of JSON objects. */
 final class EngineEvents implements EventStream {
-    /** SIGHUP, SIGUSR1 and SIGUSR2. */
-    private static final Set<String> RELOAD_SIGNALS = Set.of("1", "10", "12");
+    /** The names, by number, of the signals that usually make a program reload. */
+    private static final Map<String, String> RELOAD_SIGNALS = Map.of("1", "HUP", "10", "USR1", "12", "USR2");
 
     private final EngineHttp http;
     private final Response response;
@@ -48,7 +51,7 @@ final class EngineEvents implements EventStream {
         }
     }
 
-    private static EngineEvent read(JsonNode event) {
+    private EngineEvent read(JsonNode event) throws RuntimeFailure {
         var attributes = event.path("Actor").path("Attributes");
         var action = event.path("Action").asString("");
         return switch (event.path("Type").asString("")) {
@@ -59,14 +62,32 @@ final class EngineEvents implements EventStream {
                                 attributes.path("container").asString(""))
                         : new EngineEvent.NetworkRemoved(attributes.path("name").asString(""));
             default ->
-                action.equals("kill")
-                                && !RELOAD_SIGNALS.contains(
-                                        attributes.path("signal").asString(""))
+                action.equals("kill") && isTerminating(event.path("Actor"))
                         ? new EngineEvent.Terminating(
                                 event.path("Actor").path("ID").asString(""))
                         : new EngineEvent.OfContainer(
                                 attributes.path(Labels.TASK).asString(""), action);
         };
+    }
+
+    /** A reload signal can be a container's stop signal, as SIGUSR1 is HAProxy's. Only tasks are worth that lookup. */
+    private boolean isTerminating(JsonNode actor) throws RuntimeFailure {
+        String number = actor.path("Attributes").path("signal").asString("");
+        String name = RELOAD_SIGNALS.get(number);
+        if (name == null) {
+            return true;
+        }
+        return actor.path("Attributes").has(Labels.TASK)
+                && Set.of(number, name, "SIG" + name)
+                        .contains(stopSignal(actor.path("ID").asString("")));
+    }
+
+    /** The engine reports the image's stop signal too, if the container has no other. */
+    private String stopSignal(String container) throws RuntimeFailure {
+        return http.find(EngineCall.get("containers", container, "json"))
+                .map(found -> found.path("Config").path("StopSignal").asString(""))
+                .orElse("")
+                .toUpperCase(Locale.ROOT);
     }
 
     @Override

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.docker.EngineEvent;
+import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.Owner;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,6 +17,8 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The event stream of an idle engine. */
 class EngineEventsTest {
@@ -46,6 +49,44 @@ class EngineEventsTest {
             opened.countDown();
             assertThat(events.next().orElseThrow()).isEqualTo(new EngineEvent.OfContainer("", "die"));
             assertThat(events.next()).isEmpty();
+        } finally {
+            engine.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10, SIGUSR1, true",
+        "10, usr1, true",
+        "10, 10, true",
+        "1, SIGHUP, true",
+        "12, USR2, true",
+        "15, SIGUSR1, true",
+        "12, SIGUSR1, false",
+        "10, '', false",
+        "1, SIGQUIT, false"
+    })
+    void aReloadSignalTerminatesOnlyAContainerThatStopsWithIt(String sent, String stopSignal, boolean terminates)
+            throws Exception {
+        // One document serves as the version, the event and the container.
+        byte[] response = """
+                {"ApiVersion": "1.41", "Config": {"StopSignal": "%s"},
+                 "Action": "kill", "Actor": {"ID": "c1", "Attributes": {"signal": "%s", "%s": "t1"}}}
+                """.formatted(stopSignal, sent, Labels.TASK).getBytes(StandardCharsets.UTF_8);
+        var engine = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        engine.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(response);
+            }
+        });
+        engine.start();
+        var host = URI.create("tcp://127.0.0.1:" + engine.getAddress().getPort());
+        try (var runtime = new DockerRuntime(host, new Owner(new ClusterId("cluster-1"), new NodeId("node-1")));
+                var events = runtime.events()) {
+            assertThat(events.next())
+                    .contains(
+                            terminates ? new EngineEvent.Terminating("c1") : new EngineEvent.OfContainer("t1", "kill"));
         } finally {
             engine.stop(0);
         }
