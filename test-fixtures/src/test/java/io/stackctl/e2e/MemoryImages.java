@@ -41,6 +41,14 @@ final class MemoryImages implements EngineImages {
     }
 
     @Override
+    public boolean leasesLayers() {
+        return false;
+    }
+
+    @Override
+    public void releaseLeases() {}
+
+    @Override
     public List<String> ids() {
         return names();
     }

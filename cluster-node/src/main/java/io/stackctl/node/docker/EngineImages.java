@@ -31,4 +31,10 @@ public interface EngineImages {
 
     /** Removes a name, and the image if it has no other. Fails with {@link RuntimeFailure.Kind#CONFLICT} if a container needs it. */
     void remove(String name) throws RuntimeFailure;
+
+    /** Whether an interrupted pull leaves a lease that keeps its layers for hours, as in the containerd image store. */
+    boolean leasesLayers() throws RuntimeFailure;
+
+    /** Releases the leases of all pulls and loads, including those that are running. Removes no image. */
+    void releaseLeases() throws RuntimeFailure;
 }

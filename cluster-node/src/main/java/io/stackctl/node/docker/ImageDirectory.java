@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Finds where an engine keeps images and writable layers. Its API does not report that for the containerd image store. */
-final class ImageDirectory {
+public final class ImageDirectory {
     private static final Pattern ROOT_SETTING = Pattern.compile("\\s*root\\s*=\\s*[\"']/([^\"']+)[\"']");
 
     private ImageDirectory() {}
@@ -23,7 +23,7 @@ final class ImageDirectory {
         return Files.isDirectory(root) ? root : engineRoot;
     }
 
-    private static boolean usesContainerdStore(JsonNode info) {
+    public static boolean usesContainerdStore(JsonNode info) {
         return info.path("DriverStatus")
                 .valueStream()
                 .anyMatch(pair -> pair.path(1).asString("").equals("io.containerd.snapshotter.v1"));

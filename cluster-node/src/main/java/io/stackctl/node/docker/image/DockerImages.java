@@ -2,6 +2,7 @@ package io.stackctl.node.docker.image;
 
 import io.stackctl.node.docker.EngineImages;
 import io.stackctl.node.docker.EngineLimits;
+import io.stackctl.node.docker.ImageDirectory;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.docker.http.EngineCall;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import tools.jackson.core.JacksonException;
 
 /** {@link EngineImages} over the Docker Engine API. */
@@ -82,6 +84,20 @@ public final class DockerImages implements EngineImages {
     public void remove(String name) throws RuntimeFailure {
         // Keep untagged parent images, which belong to the user who built them on this node.
         var _ = http.find(EngineCall.delete("images", name).with("noprune", true));
+    }
+
+    @Override
+    public boolean leasesLayers() throws RuntimeFailure {
+        return ImageDirectory.usesContainerdStore(http.call(EngineCall.get("info")));
+    }
+
+    @Override
+    public void releaseLeases() throws RuntimeFailure {
+        // Every prune releases the leases, whatever its filters. No image has this label.
+        var filters = EngineHttp.JSON.createObjectNode();
+        filters.putArray("dangling").add("true");
+        filters.putArray("label").add(UUID.randomUUID().toString());
+        var _ = http.call(EngineCall.post("images", "prune").with("filters", filters.toString()));
     }
 
     @Override

@@ -256,8 +256,10 @@ public final class Images {
     private void fetch(PullKey key, String stack, SharedPull pull) {
         var failure = Optional.of(new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the image pull was interrupted"));
         try {
-            if (unsynced.isEmpty() || ArchiveConfigs.isArchiveImage(key.reference())) {
+            if (unsynced.isEmpty()) {
                 transfer(key, stack, pull);
+            } else if (ArchiveConfigs.isArchiveImage(key.reference())) {
+                unsynced.get().fetchUnmarked(() -> transfer(key, stack, pull));
             } else {
                 unsynced.get().fetch(key.reference(), () -> transfer(key, stack, pull));
             }

@@ -11,11 +11,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +30,9 @@ import org.slf4j.LoggerFactory;
 public final class UnsyncedImages {
     private static final Logger LOG = LoggerFactory.getLogger(UnsyncedImages.class);
     private static final String NO_IMAGE = "";
+
+    /** How long a repair waits for other transfers. One that waits for a rate limit can take hours, and has no lease to lose. */
+    private static final Duration TRANSFERS_TIMEOUT = Duration.ofMinutes(5);
 
     private final ContainerRuntime runtime;
     private final Path directory;
@@ -38,6 +45,9 @@ public final class UnsyncedImages {
 
     /** Markers of images that could not be synced or replaced. They stay unchanged, so that the next daemon tries again. */
     private final Set<Path> retained = ConcurrentHashMap.newKeySet();
+
+    /** Transfers share this lock. A repair takes it alone, because it releases their leases too. */
+    private final ReadWriteLock leases = new ReentrantReadWriteLock();
 
     /** Syncs the file system that contains a path. */
     public interface DiskSync {
@@ -82,7 +92,7 @@ public final class UnsyncedImages {
         String previous = id(reference);
         mark(marker, previous);
         try {
-            transfer.run();
+            fetchUnmarked(transfer);
             syncOrRetain(reference, previous);
         } finally {
             previousIds.remove(marker);
@@ -90,15 +100,29 @@ public final class UnsyncedImages {
         }
     }
 
+    /** Runs a transfer without protecting its image, at a time when no repair is releasing leases. */
+    void fetchUnmarked(Transfer transfer) throws RuntimeFailure, InterruptedException {
+        leases.readLock().lockInterruptibly();
+        try {
+            transfer.run();
+        } finally {
+            leases.readLock().unlock();
+        }
+    }
+
     /** Returns false if the image cannot be replaced. It is then used as it is, because it is usually intact. */
     private boolean removeDamaged(String reference, Transfer transfer) throws RuntimeFailure, InterruptedException {
         try {
             // Gives damaged layers an image with which they can be removed, and shows that the source is available.
-            transfer.run();
+            fetchUnmarked(transfer);
             Optional<EngineImages> engine = runtime.images();
-            if (engine.isPresent() && contains(reference)) {
-                LOG.warn("replacing image {}, because the node stopped before it was on the disk", reference);
-                engine.get().remove(StoredReference.inEngine(reference));
+            if (engine.isEmpty()) {
+                return true;
+            }
+            if (engine.get().leasesLayers()) {
+                removeWithLeases(engine.get(), reference);
+            } else {
+                removeIfUnsynced(engine.get(), reference);
             }
             return true;
         } catch (RuntimeFailure failure) {
@@ -107,6 +131,29 @@ public final class UnsyncedImages {
             }
             LOG.warn("cannot replace image {}, which may be damaged: {}", reference, failure.text());
             return false;
+        }
+    }
+
+    /** Releases the leases first, so that the image is still there to use if that fails. */
+    private void removeWithLeases(EngineImages engine, String reference) throws RuntimeFailure, InterruptedException {
+        boolean alone = leases.writeLock().tryLock(TRANSFERS_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        try {
+            if (!alone) {
+                LOG.warn("repairing image {} while other pulls are running, which may make them fail", reference);
+            }
+            engine.releaseLeases();
+            removeIfUnsynced(engine, reference);
+        } finally {
+            if (alone) {
+                leases.writeLock().unlock();
+            }
+        }
+    }
+
+    private void removeIfUnsynced(EngineImages engine, String reference) throws RuntimeFailure {
+        if (contains(reference)) {
+            LOG.warn("replacing image {}, because the node stopped before it was on the disk", reference);
+            engine.remove(StoredReference.inEngine(reference));
         }
     }
 
