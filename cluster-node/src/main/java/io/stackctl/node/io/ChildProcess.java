@@ -2,8 +2,10 @@ package io.stackctl.node.io;
 
 import io.stackctl.wire.process.BoundedOutput;
 import io.stackctl.wire.process.Program;
+import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -14,18 +16,26 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A child process on the host. Closing it kills it. It does not inherit the daemon's protection from the OOM killer. */
 public final class ChildProcess implements AutoCloseable {
+    /** How long a program may make no progress. Its total time has no limit, because that depends on the size of a volume. */
+    public static final Duration STALL_TIMEOUT = Duration.ofMinutes(30);
+
+    private static final int PROGRESS_SAMPLES = 30;
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_MESSAGE_BYTES = 16 << 10;
     private static final int MAX_REPORTED_LINES = 3;
 
     /** Sets the score before the program starts, because rsync forks at once. */
     private static final String RESET_OOM_SCORE = "echo 0 2>/dev/null >/proc/self/oom_score_adj; exec \"$@\"";
 
+    private final String program;
     private final Process process;
 
     private final BoundedOutput messages = new BoundedOutput(MAX_MESSAGE_BYTES);
@@ -54,12 +64,17 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Starts a program whose stdout is data, to be read from {@link #output}. */
     public static ChildProcess startWithOutput(List<String> command) throws IOException {
-        return new ChildProcess(new Program(command), Map.of(), Process::getErrorStream).withOrdinaryOomScore();
+        return new ChildProcess(command.getFirst(), new Program(command), Map.of(), Process::getErrorStream)
+                .withOrdinaryOomScore();
     }
 
     /** Starts a program whose stdout is collected with its stderr as diagnostic output. */
     public static ChildProcess start(List<String> command) throws IOException {
-        return new ChildProcess(new Program(command).allOutput(Redirect.PIPE), Map.of(), Process::getInputStream)
+        return new ChildProcess(
+                        command.getFirst(),
+                        new Program(command).allOutput(Redirect.PIPE),
+                        Map.of(),
+                        Process::getInputStream)
                 .withOrdinaryOomScore();
     }
 
@@ -71,11 +86,17 @@ public final class ChildProcess implements AutoCloseable {
         tied.addAll(command);
         var variables = new HashMap<>(environment);
         variables.putIfAbsent("PATH", System.getenv().getOrDefault("PATH", "/usr/bin:/bin"));
-        return new ChildProcess(new Program(tied).directory(directory), variables, Process::getErrorStream);
+        return new ChildProcess(
+                command.getFirst(), new Program(tied).directory(directory), variables, Process::getErrorStream);
     }
 
-    private ChildProcess(Program builder, Map<String, String> environment, Function<Process, InputStream> diagnostics)
+    private ChildProcess(
+            String program,
+            Program builder,
+            Map<String, String> environment,
+            Function<Process, InputStream> diagnostics)
             throws IOException {
+        this.program = program;
         this.process = withEnvironment(builder, environment).start();
         this.drained = Program.drain(diagnostics.apply(process), messages);
     }
@@ -120,19 +141,63 @@ public final class ChildProcess implements AutoCloseable {
         return result(process.waitFor());
     }
 
-    /** Waits for the program to exit even if the thread is interrupted, so that cleanup can complete. */
-    public Result join() {
-        return result(process.onExit().join().exitValue());
+    /** Like {@link #join(Duration, BooleanSupplier)}, for a program that uses CPU time as it works. */
+    public Result join() throws IOException {
+        return join(STALL_TIMEOUT, () -> false);
+    }
+
+    /**
+     * Waits for as long as the program makes progress: it uses CPU time, or {@code progressed} reports other work since its last
+     * call. An interrupt ends the wait, unless it came before the call, so that an interrupted thread can still clean up. The
+     * thread stays interrupted in both cases.
+     *
+     * @throws IOException if the program has not finished; closing it then kills it
+     */
+    public Result join(Duration stallTimeout, BooleanSupplier progressed) throws IOException {
+        boolean interrupted = Thread.interrupted();
+        try {
+            awaitExit(stallTimeout, progressed);
+            return result(process.exitValue());
+        } catch (InterruptedException _) {
+            interrupted = true;
+            throw new InterruptedIOException(program + " was interrupted before it finished");
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void awaitExit(Duration stallTimeout, BooleanSupplier progressed) throws IOException, InterruptedException {
+        var deadline = Deadline.after(stallTimeout);
+        Duration used = Duration.ZERO;
+        while (!process.waitFor(stallTimeout.dividedBy(PROGRESS_SAMPLES))) {
+            Duration before = used;
+            used = process.info().totalCpuDuration().orElse(before);
+            if (progressed.getAsBoolean() || !used.equals(before)) {
+                deadline = Deadline.after(stallTimeout);
+            } else if (deadline.hasExpired()) {
+                throw new IOException(program + " made no progress for " + stallTimeout.toMinutes()
+                        + " minutes and did not finish; check the disk or mount, and try again");
+            }
+        }
     }
 
     private Result result(int code) {
-        drained.join();
+        awaitEnd(drained);
         return new Result(code, messages.excerpt());
+    }
+
+    /** A killed program stays while it waits for a hung mount, and its children can keep its output open. */
+    private static void awaitEnd(CompletableFuture<Void> end) {
+        end.copy()
+                .completeOnTimeout(null, END_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .join();
     }
 
     @Override
     public void close() {
         process.destroyForcibly();
-        var _ = join();
+        awaitEnd(CompletableFuture.allOf(process.onExit(), drained));
     }
 }

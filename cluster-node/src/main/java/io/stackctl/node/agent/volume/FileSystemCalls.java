@@ -22,7 +22,8 @@ public final class FileSystemCalls {
     /** Flushes the whole file system that contains the path. One syncfs is much faster than an fsync for each file. */
     public static void syncFileSystem(Path path) throws IOException {
         try (var sync = ChildProcess.start(List.of("sync", "--file-system", "--", path.toString()))) {
-            var result = sync.join();
+            var writeback = new WritebackProgress(Path.of("/proc/vmstat"));
+            var result = sync.join(ChildProcess.STALL_TIMEOUT, writeback::hasAdvanced);
             if (result.code() != 0) {
                 throw new IOException("cannot write the data to disk: " + result.summary());
             }

@@ -67,9 +67,15 @@ final class ResticCache implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (cleanup.isPresent()) {
-            cleanup.get().input().close();
+        if (cleanup.isEmpty()) {
+            return;
+        }
+        cleanup.get().input().close();
+        try {
             var _ = cleanup.get().join();
+        } catch (IOException failure) {
+            // The script keeps running, and the result of the restic command still holds.
+            LOG.warn("restic's cache is not deleted yet: {}", failure.getMessage());
         }
     }
 }

@@ -10,6 +10,7 @@ import io.stackctl.node.volume.files.ArchiveReader;
 import io.stackctl.node.volume.files.ArchiveWriter;
 import io.stackctl.node.volume.files.ComparisonProgress;
 import io.stackctl.node.volume.files.StagedCopy;
+import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.files.TreeDigest;
 import io.stackctl.node.volume.sync.HandoverMarker;
 import io.stackctl.node.volume.sync.KeptVolumes;
@@ -165,7 +166,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                 Pairs.fromMessages(command.getOptionsList())));
         requireWritable(command, directory);
         var keptVolumes = new KeptVolumes(engine, command.getName());
-        Optional<String> kept = Optional.empty();
+        Optional<String> kept;
         var expired =
                 new ArrayList<String>(command.getKeep() ? keptVolumes.makeRoom(Instant.now(), isBeingRead) : List.of());
         try (var staged = StagedCopy.beside(directory);
@@ -183,12 +184,16 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                 throw new LinkBroken("the manager did not confirm the copy");
             }
             requireWritable(command, directory);
-            if (command.getKeep() && !directory.isEmpty()) {
-                kept = Optional.of(keptVolumes.nameAt(Instant.now()));
-                keptVolumes.replace(staged, kept.get(), command.getReplacesCurrent());
-            } else {
-                staged.activate(directory);
-            }
+            // An interrupt between the steps of the swap would leave the new data under the name of the kept volume.
+            kept = SupervisedWork.callUninterruptibly(() -> {
+                if (!command.getKeep() || directory.isEmpty()) {
+                    staged.activate(directory);
+                    return Optional.empty();
+                }
+                String name = keptVolumes.nameAt(Instant.now());
+                keptVolumes.replace(staged, name, command.getReplacesCurrent());
+                return Optional.of(name);
+            });
         }
         used.recordAsOriginal(command.getName());
         if (kept.isPresent()) {
