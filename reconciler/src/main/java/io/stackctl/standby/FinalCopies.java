@@ -52,6 +52,24 @@ public final class FinalCopies {
                 .allMatch(volume -> volume.standby().orElse(StandbyState.EMPTY).hasEveryWrite());
     }
 
+    /** Another copy would not help against a writer that the cluster cannot stop, so this needs no confirmation. */
+    static boolean wasSent(StandbyGroup group) {
+        return group.volumes().stream()
+                .allMatch(volume -> volume.standby().orElse(StandbyState.EMPTY).hasFinalCopy());
+    }
+
+    /** Whether the job is a final copy whose source can confirm that nothing writes, and the cluster can store that. */
+    public static boolean checksWriters(ClusterState state, StandbyWork.CopyJob job) {
+        int sourceFormat = state.nodes()
+                .get(job.from())
+                .map(node -> node.description().maxLogFormat())
+                .orElse(0);
+        return Feature.WRITER_CHECKS.existsIn(Math.min(state.settings().format(), sourceFormat))
+                && StandbyGroups.containing(state, job.volumes().getFirst())
+                        .flatMap(FinalCopies::stoppedAt)
+                        .isPresent();
+    }
+
     /** Whether the standby lacks writes that its source can still be expected to send. */
     public static boolean isAwaited(ClusterState state, StandbyGroup group, Instant now) {
         boolean reachable =
@@ -61,7 +79,7 @@ public final class FinalCopies {
                                 .isPresent();
         return reachable
                 && !group.isBusy()
-                && !hasEveryWrite(group.volumes())
+                && !wasSent(group)
                 && !hasFailed(group)
                 && deadline(group).filter(end -> !now.isBefore(end)).isEmpty();
     }

@@ -40,14 +40,24 @@ public final class StandbyOperations {
 
     /** Records that the target has the complete copy on its disk. */
     public static Outcome recordCopy(ClusterState state, CopyJob job, String id, Instant now) {
+        return recordCopy(state, job, id, false, now);
+    }
+
+    /** {@code noWriters} is the source's confirmation that no container could write the volumes. */
+    public static Outcome recordCopy(ClusterState state, CopyJob job, String id, boolean noWriters, Instant now) {
         Optional<StandbyGroup> group = groupOf(state, job);
         if (group.isEmpty() || !group.get().volumes().stream().allMatch(volume -> isAttempting(volume, id))) {
             return OUT_OF_DATE;
         }
         StandbyState before = group.get().standby();
         Instant dataAt = Collections.min(List.of(before.attempt().orElseThrow().startedAt(), now));
-        var copy = new StandbyState.Copy(id, job.to().value(), dataAt, false)
-                .withImageError(before.imageErrorOn(job.to().value()));
+        var copy = new StandbyState.Copy(
+                id,
+                job.to().value(),
+                dataAt,
+                false,
+                before.imageErrorOn(job.to().value()),
+                noWriters);
         // A successful copy does not show that the next switchover will succeed.
         Optional<StandbyState.Failure> failure =
                 StandbyWork.isDrained(state, group.get()) ? before.failureOf(Step.SWITCHOVER) : Optional.empty();

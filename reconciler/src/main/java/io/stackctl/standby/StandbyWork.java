@@ -55,7 +55,7 @@ public final class StandbyWork {
                         .filter(node -> FinalCopies.canSendOnly(state, node))
                         .isPresent()
                 && FinalCopies.stoppedAt(group).isPresent()
-                && !FinalCopies.hasEveryWrite(group.volumes());
+                && !FinalCopies.wasSent(group);
     }
 
     static boolean canRead(ClusterState state, StandbyGroup group) {

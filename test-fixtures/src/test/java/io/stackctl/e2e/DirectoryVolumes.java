@@ -18,6 +18,9 @@ public final class DirectoryVolumes implements EngineVolumes {
     private final Map<String, Volume> byName = new ConcurrentSkipListMap<>();
     private final Path root;
 
+    /** The containers that mount every volume. */
+    public volatile List<MountingContainer> containers = List.of();
+
     public DirectoryVolumes(Path root) throws IOException {
         this.root = Files.createDirectories(root);
     }
@@ -55,7 +58,7 @@ public final class DirectoryVolumes implements EngineVolumes {
 
     @Override
     public List<MountingContainer> mountingContainers(String name) {
-        return List.of();
+        return containers;
     }
 
     @Override

@@ -33,6 +33,11 @@ public interface EngineVolumes {
         }
     }
 
+    /** Whether this is a view of a stopped engine's files, in which case no container can be inspected or paused. */
+    default boolean isOffline() {
+        return false;
+    }
+
     /** All volumes but the anonymous ones. */
     List<Volume> list() throws RuntimeFailure;
 

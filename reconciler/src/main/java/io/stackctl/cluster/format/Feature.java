@@ -62,7 +62,9 @@ public enum Feature {
     PROJECT_LABELS(11),
 
     /** A node keeps the data that an import replaces, and the cluster records the old copy of each failover. */
-    KEPT_COPIES(12);
+    KEPT_COPIES(12),
+    /** The source of a final copy confirms that no container can write its volumes. */
+    WRITER_CHECKS(12);
 
     private final int format;
 

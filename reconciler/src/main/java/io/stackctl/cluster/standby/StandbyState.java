@@ -48,14 +48,16 @@ public record StandbyState(
      * @param dataAt the copy has every write before this time
      * @param outdated whether the volume has been restored, imported or moved since, or the copy was found missing or damaged
      * @param imageError present if the node lacks an image of the group's services
+     * @param noWriters whether the source confirmed that no container could write the volumes before or after it read them
      */
-    public record Copy(String id, String node, Instant dataAt, boolean outdated, Optional<String> imageError) {
+    public record Copy(
+            String id, String node, Instant dataAt, boolean outdated, Optional<String> imageError, boolean noWriters) {
         public Copy(String id, String node, Instant dataAt, boolean outdated) {
-            this(id, node, dataAt, outdated, Optional.empty());
+            this(id, node, dataAt, outdated, Optional.empty(), false);
         }
 
         public Copy withImageError(Optional<String> other) {
-            return new Copy(id, node, dataAt, outdated, other);
+            return new Copy(id, node, dataAt, outdated, other, noWriters);
         }
     }
 
@@ -216,8 +218,13 @@ public record StandbyState(
                 oldCopies);
     }
 
-    /** Whether the copy was begun after the volume's writers had stopped. */
+    /** The cluster stops only its tasks, so only the source can tell that nothing else writes. */
     public boolean hasEveryWrite() {
+        return hasFinalCopy() && copy.orElseThrow().noWriters();
+    }
+
+    /** Whether the copy was begun after the volume's tasks had stopped. */
+    public boolean hasFinalCopy() {
         return copy.isPresent()
                 && !copy.get().outdated()
                 && writersStoppedAt.filter(copy.get().dataAt()::isAfter).isPresent();

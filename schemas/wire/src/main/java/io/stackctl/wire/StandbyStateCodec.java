@@ -25,6 +25,7 @@ final class StandbyStateCodec {
                         .setId(copy.id())
                         .setNode(copy.node())
                         .setDataAt(Scalars.toMessage(copy.dataAt()))
+                        .setNoWriters(copy.noWriters())
                         .setOutdated(copy.outdated())));
         standby.copy()
                 .flatMap(StandbyState.Copy::imageError)
@@ -94,7 +95,8 @@ final class StandbyStateCodec {
                 message.getNode(),
                 Scalars.fromMessage(message.getDataAt()),
                 message.getOutdated(),
-                message.hasImageError() ? Optional.of(message.getImageError()) : Optional.empty());
+                message.hasImageError() ? Optional.of(message.getImageError()) : Optional.empty(),
+                message.getNoWriters());
     }
 
     private static StandbyState.Attempt attempt(StoredStandbyAttemptMessage message) throws DecodeException {

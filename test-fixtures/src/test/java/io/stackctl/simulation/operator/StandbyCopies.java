@@ -10,6 +10,7 @@ import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.DataStays;
 import io.stackctl.simulation.invariant.Invariant;
 import io.stackctl.simulation.invariant.Violation;
+import io.stackctl.standby.FinalCopies;
 import io.stackctl.standby.Promotion;
 import io.stackctl.standby.StandbyOperations;
 import io.stackctl.standby.StandbyWork;
@@ -46,6 +47,9 @@ public final class StandbyCopies implements Invariant {
 
     /** As when a container that is not a task mounts the volume. */
     public boolean switchoversFail;
+
+    /** Whether a container that is not a task can write the volumes, so that no source confirms a final copy. */
+    public boolean hasForeignWriter;
 
     private final World world;
     private final DataStays disks;
@@ -158,7 +162,8 @@ public final class StandbyCopies implements Invariant {
                     new Directory(volume, job.to(), id),
                     new Contents(disks.data(volume, job.from()), disks.restores(volume), world.now));
         }
-        then(job.volumes(), () -> apply(StandbyOperations.recordCopy(state(), job, id, world.now)));
+        boolean noWriters = !hasForeignWriter && FinalCopies.checksWriters(state(), job);
+        then(job.volumes(), () -> apply(StandbyOperations.recordCopy(state(), job, id, noWriters, world.now)));
     }
 
     private void fail(List<String> volumes, NodeId to) {

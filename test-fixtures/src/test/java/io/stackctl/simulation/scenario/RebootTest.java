@@ -21,6 +21,7 @@ import io.stackctl.simulation.operator.StandbyCopies;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,26 @@ class RebootTest {
 
         assertThat(servingNodes()).hasSize(1).doesNotContain(old);
         assertThat(standby().lastFailover().orElseThrow().lossless()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, false", "1000, true"})
+    void aFinalCopyWithoutConfirmationDelaysTheFailoverButNotTheShutdown(int secondsOff, boolean failsOver) {
+        steps.deploy(DATABASE);
+        copies.switchoversFail = true;
+        copies.hasForeignWriter = true;
+        NodeId old = home();
+
+        shutDown(old, secondsOff);
+        pass(70);
+        assertThat(world.down(old)).isTrue();
+        assertThat(standby().hasFinalCopy()).isTrue();
+        assertThat(servingNodes()).isEmpty();
+        pass(870);
+
+        assertThat(servingNodes()).containsExactly(home());
+        assertThat(standby().lastFailover().map(StandbyState.Failover::lossless))
+                .isEqualTo(failsOver ? Optional.of(false) : Optional.empty());
     }
 
     @ParameterizedTest

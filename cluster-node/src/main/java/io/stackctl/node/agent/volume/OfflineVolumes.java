@@ -2,6 +2,7 @@ package io.stackctl.node.agent.volume;
 
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.engine.StoredContainers;
 import io.stackctl.node.store.DurableFiles;
 import io.stackctl.spec.Immutable;
 import io.stackctl.wire.Pairs;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A read-only view of the volumes that have a standby, for when the engine is down and their containers have exited. */
+/** A read-only view of the volumes that have a standby, for when the engine is down and their tasks have exited. */
 record OfflineVolumes(String directory) implements EngineVolumes {
     /** Beside {@code _data}, so that the engine deletes it with the volume. */
     private static final String LABELS = "stackctl-labels";
@@ -70,13 +71,27 @@ record OfflineVolumes(String directory) implements EngineVolumes {
     }
 
     @Override
-    public List<MountingContainer> mountingContainers(String name) {
-        return List.of();
+    public List<MountingContainer> mountingContainers(String name) throws RuntimeFailure {
+        return containers().mounting(name);
     }
 
     @Override
     public List<MountingContainer> bindingContainers(String path) throws RuntimeFailure {
-        throw needsEngine();
+        return containers().binding(path);
+    }
+
+    private StoredContainers containers() throws RuntimeFailure {
+        try {
+            return new StoredContainers(VolumeDirectory.locate(
+                    Path.of(directory).resolveSibling("containers").toString()));
+        } catch (IOException failure) {
+            throw StoredContainers.unreadable(failure);
+        }
+    }
+
+    @Override
+    public boolean isOffline() {
+        return true;
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -85,8 +86,12 @@ public record SyncCommands(
             throws IOException, InterruptedException {
         Optional<VolumeSender> sender = direct.connect(command.getReceiver());
         try {
+            var noWriters = new AtomicBoolean();
             SyncTunnel tunnel = sender.isPresent() ? sender.get() : leader;
-            supervise(leader, () -> 0, () -> source.send(volumes, command, tunnel));
+            supervise(leader, () -> 0, () -> noWriters.set(source.send(volumes, command, tunnel)));
+            if (noWriters.get()) {
+                leader.report(ExecOutput.newBuilder().setCopied(0).setNoWriters(true));
+            }
         } finally {
             sender.ifPresent(VolumeSender::close);
         }

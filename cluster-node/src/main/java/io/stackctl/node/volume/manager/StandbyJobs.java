@@ -9,6 +9,7 @@ import io.stackctl.node.control.leader.LeaderTerm;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.standby.FinalCopies;
 import io.stackctl.standby.GroupImages;
 import io.stackctl.standby.StandbyOperations;
 import io.stackctl.standby.StandbyWork;
@@ -39,8 +40,9 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
         // Without the engine, no writer is paused, so the copy is void once tasks can start again.
         AbortCheck check = whileTrue(() ->
                 wanted.getAsBoolean() && (!withoutEngine || StandbyWork.copiesWithoutEngine(publisher.state(), job)));
+        VolumeSync sync;
         try {
-            new VolumeSync(
+            sync = new VolumeSync(
                             publisher.state(),
                             nodes,
                             ClientProgress.withoutClient(),
@@ -48,7 +50,8 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
                             job.from(),
                             job.to())
                     .withoutEngine(withoutEngine)
-                    .run(id, SyncSend.Pass.CONSISTENT, 0, check);
+                    .checkingWriters(FinalCopies.checksWriters(publisher.state(), job));
+            sync.run(id, SyncSend.Pass.CONSISTENT, 0, check);
             if (withoutEngine) {
                 check.check();
             }
@@ -65,7 +68,9 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
                             : StandbyOperations.recordFailure(state, job.volumes(), job.to(), error, now));
             return;
         }
-        store("record " + subject, (state, now) -> StandbyOperations.recordCopy(state, job, id, now));
+        store(
+                "record " + subject,
+                (state, now) -> StandbyOperations.recordCopy(state, job, id, sync.hadNoWriters(), now));
     }
 
     private boolean awaitsUpgrade(StandbyWork.CopyJob job) {

@@ -38,6 +38,8 @@ final class VolumeSync {
     private volatile boolean relayed;
 
     private boolean withoutEngine;
+    private boolean checksWriters;
+    private volatile boolean noWriters;
 
     /** The caller has reserved the volumes, and {@code state} includes a write made since then, so it has the standby to keep. */
     VolumeSync(
@@ -66,6 +68,16 @@ final class VolumeSync {
         return this;
     }
 
+    VolumeSync checkingWriters(boolean check) {
+        checksWriters = check;
+        return this;
+    }
+
+    /** Whether the source has confirmed that no container could write the volumes during the last pass. */
+    boolean hadNoWriters() {
+        return noWriters;
+    }
+
     static List<StandbyState.Copy> standbysOn(ClusterState state, List<String> volumes, NodeId node) {
         return volumes.stream()
                 .flatMap(name -> standbyOn(state, name, node).stream())
@@ -84,6 +96,7 @@ final class VolumeSync {
     void run(String copy, SyncSend.Pass pass, long expectedBytes, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
         nodes.requireExactSync(from, to, abortCheck);
+        noWriters = false;
         String token = UUID.randomUUID().toString();
         receive.setCopy(copy).setBackground(pass == SyncSend.Pass.CONSISTENT).setSender(nodes.peer(from, token));
         var send = SyncSend.newBuilder()
@@ -92,6 +105,7 @@ final class VolumeSync {
                         .filter(session -> Feature.PAGED_FILES.existsIn(session.maxLogFormat()))
                         .isPresent())
                 .setWithoutEngine(withoutEngine)
+                .setCheckWriters(checksWriters)
                 .setReceiver(nodes.peer(to, token).setAddress(relayed ? "" : nodes.address(to)));
         try (NodeCall target = open(to, SyncCommand.newBuilder().setReceive(receive), abortCheck)) {
             // The first report means that the target is ready for the source's connection.
@@ -146,6 +160,8 @@ final class VolumeSync {
                 noteRelayed();
                 // If the other command has ended, its own thread reports why.
                 var _ = other.offer(ExecInput.newBuilder().setInput(output.get().getOutput()));
+            } else if (output.get().getNoWriters()) {
+                noWriters = true;
             } else if (output.get().getCopied() > 0) {
                 client.reportCopied(output.get().getCopied(), expectedBytes);
             }

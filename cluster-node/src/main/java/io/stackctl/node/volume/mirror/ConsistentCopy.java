@@ -273,6 +273,10 @@ public record ConsistentCopy(
 
     /** Omits paused containers, so that a container that an operator has paused is not unpaused after the backup. */
     private List<String> activeWriters() throws RuntimeFailure {
+        if (engine.isOffline()) {
+            // Nothing can be paused, so the copy succeeds only if the files do not change.
+            return List.of();
+        }
         var writers = new TreeSet<String>();
         for (var volume : mirrors.keySet()) {
             for (var user : engine.mountingContainers(volume)) {

@@ -38,7 +38,8 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
         return new SyncSource(runtime, offline, used.through(offline), cache);
     }
 
-    public void send(List<String> volumes, SyncSend command, SyncTunnel tunnel)
+    /** Returns true only if the command asks for the check, and no container could write the volumes before or after the copy. */
+    public boolean send(List<String> volumes, SyncSend command, SyncTunnel tunnel)
             throws IOException, RuntimeFailure, InterruptedException {
         Rsync.requireInstalled();
         SyncSend.Pass pass = command.getPass();
@@ -48,6 +49,7 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
         } else if (pass == SyncSend.Pass.FINAL) {
             directories.values().forEach(HandoverMarker::write);
         }
+        boolean noWritersBefore = command.getCheckWriters() && VolumeWriters.areKnownAbsent(engine, volumes);
         MirrorSet set = cache.acquire(engine, directories, MirrorCache.Use.SYNC);
         try {
             var _ = cache.requireRoomToFill(set);
@@ -80,6 +82,7 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
             // The services are stopped, so the move does not wait for this.
             Thread.ofPlatform().daemon().name("sync-cleanup").start(() -> volumes.forEach(cache::discard));
         }
+        return noWritersBefore && VolumeWriters.areKnownAbsent(engine, volumes);
     }
 
     /** Omits the volumes that no task has created yet. Fails if one was lost, so that its standby keeps the data. */

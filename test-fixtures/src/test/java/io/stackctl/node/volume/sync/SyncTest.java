@@ -15,6 +15,8 @@ import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.fixtures.node.RandomFiles;
 import io.stackctl.node.agent.volume.FileSystemCalls;
 import io.stackctl.node.agent.volume.UsedVolumes;
+import io.stackctl.node.docker.EngineVolumes.MountingContainer;
+import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.mirror.MirrorCache;
@@ -52,6 +54,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,6 +73,9 @@ class SyncTest {
     private final AtomicLong sentBytes = new AtomicLong();
     private SyncSend.Pass pass = SyncSend.Pass.CONSISTENT;
     private Link link = message -> message;
+    private boolean withoutEngine;
+    private boolean checkWriters;
+    private volatile boolean noWriters;
 
     /** What happens to the source's messages. */
     private interface Link {
@@ -565,6 +571,65 @@ class SyncTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, true, false", "true, false, true", "false, true, true"})
+    void theSourceConfirmsAFinalCopyOnlyIfNoContainerCanWrite(boolean running, boolean readWrite, boolean confirmed)
+            throws Exception {
+        checkWriters = true;
+        source.containers = List.of(new MountingContainer("id", "plain", false, running, !running, readWrite));
+
+        sync("1", "");
+
+        assertThat(noWriters).isEqualTo(confirmed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWriterThatStartsOrExitsDuringTheFinalCopyPreventsItsConfirmation(boolean starts) throws Exception {
+        checkWriters = true;
+        var writer = List.of(new MountingContainer("id", "plain", false, true, false, true));
+        source.containers = starts ? List.of() : writer;
+        link = message -> {
+            source.containers = starts ? writer : List.of();
+            return message;
+        };
+
+        sync("1", "");
+
+        assertThat(noWriters).isFalse();
+    }
+
+    @Test
+    void withoutTheEngineItsSavedContainersDecideOnTheConfirmation() throws Exception {
+        sync("0", "");
+        withoutEngine = true;
+        checkWriters = true;
+        sync("1", "0");
+        assertThat(noWriters).as("the containers are unknown").isFalse();
+
+        Path saved = Files.createDirectories(Path.of(source.directory()).resolveSibling("containers/id"))
+                .resolve("config.v2.json");
+        String container = """
+                {"State": {"Running": %s}, "Config": {"Labels": {"%s": "x"}}, "MountPoints": {"/d": {"Name": "logs", "RW": true}}}""";
+        Files.writeString(saved, container.formatted(true, "plain"));
+        write(source, "two");
+        sync("2", "1");
+        assertThat(noWriters).as("a container has outlived the engine").isFalse();
+        assertThat(stored("data", "2").resolve("rows")).hasContent("two");
+
+        Files.writeString(saved, "{}");
+        sync("3", "2");
+        assertThat(noWriters).as("the format is unknown").isFalse();
+
+        Files.writeString(saved, container.formatted(false, "plain"));
+        sync("4", "3");
+        assertThat(noWriters).as("the container has stopped").isTrue();
+
+        Files.writeString(saved, container.formatted(true, Labels.TASK));
+        sync("5", "4");
+        assertThat(noWriters).as("a task has exited since the engine stopped").isTrue();
+    }
+
     private void editFirstOffer(UnaryOperator<SyncOffer.Builder> edit) {
         var edited = new AtomicBoolean();
         link = message -> edited.getAndSet(true)
@@ -593,11 +658,17 @@ class SyncTest {
         try (var threads = Executors.newCachedThreadPool()) {
             var ended = new ExecutorCompletionService<Boolean>(threads);
             var _ = ended.submit(() -> {
-                new SyncSource(new FakeRuntime(OWNER), source, used, cache)
+                var runtime = new FakeRuntime(OWNER);
+                var sender = new SyncSource(runtime, source, used, cache);
+                if (withoutEngine) {
+                    runtime.goDown("stopped");
+                }
+                noWriters = (withoutEngine ? sender.withoutEngine() : sender)
                         .send(
                                 GROUP,
                                 SyncSend.newBuilder()
                                         .setPass(pass)
+                                        .setCheckWriters(checkWriters)
                                         .setPagedFiles(true)
                                         .build(),
                                 new Pipe(back, forward, counting));
