@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154 # The scenario sets home and work.
-# The phase `reboot` of packaging/ssh/production: orderly shutdowns without a drain, while a client writes to the guide's site.
+# The phase `reboot` of packaging/ssh/production: orderly shutdowns without a drain, and absent daemons, while a client writes to the guide's site.
 #
 # Host a has live-restore, b does not, and c has live-restore with its containers in systemd scopes. Host d is a cluster of one node.
 # Durations depend on the machine, so they are only printed. REBOOT_PATIENCE is how many seconds the tasks may take to return.
@@ -67,7 +67,11 @@ site() {
 write_notes() {
   while [ -e loading ]; do
     note=note-$(milliseconds)
-    if site "$1" --max-time 2 --data "$note" 2>/dev/null | grep -q "$note"; then echo "$(milliseconds) $note"; fi
+    if site "$1" --max-time 2 --data "$note" 2>write-error | grep -q "$note"; then
+      echo "$(milliseconds) $note"
+    else
+      echo "$(milliseconds) client: the write failed: $(head -n 1 write-error)" >> timeline
+    fi
     sleep 0.3
   done
 }
@@ -77,6 +81,34 @@ request_pages() {
     if error=$(get -o /dev/null "http://$1.example.com:8081/group" 2>&1); then echo ok; else echo "failed through $1 at $(date +%T.%3N): $error"; fi
     sleep 0.2
   done
+}
+
+# Streams the events, because an engine forgets them when it stops. The process ID is in /run, so it does not outlive its boot.
+record_containers() {
+  # shellcheck disable=SC2016 # Expanded by the inner shell.
+  on "$1" sh -c 'echo $$ > /run/container-events.pid && exec "$@"' sh docker events --filter type=container --filter event=create \
+    --filter event=start --filter event=kill --filter event=die --filter event=health_status --format \
+    "{{printf \"%.13s\" (print .TimeNano)}} $1 engine: {{.Action}} {{.Actor.Attributes.name}} {{index .Actor.Attributes \"signal\"}}{{index .Actor.Attributes \"exitCode\"}}" \
+    </dev/null >> timeline 2>&1 &
+}
+
+stop_recording() {
+  # shellcheck disable=SC2016 # Expanded by the inner shell.
+  on "$1" sh -c 'kill "$(cat /run/container-events.pid)"; rm /run/container-events.pid' 2>/dev/null || true
+}
+
+daemon_log() {
+  journalctl --directory "$work/$1.root/var/log/journal" --since "@$trial_start" --unit stackd.service --output short-unix --quiet --no-pager |
+    awk '!/Fail to issue RPC|jraft/ { $1 = sprintf("%.0f", $1 * 1000); print }'
+}
+
+# Shows what the client, the engines and the daemons did around the longest time without writes. A kill has its signal, and a die its exit code.
+print_timeline() {
+  gap_start=$(awk 'NR > 1 && $1 - previous > gap { gap = $1 - previous; start = previous } { previous = $1 } END { print start }' acknowledged)
+  echo "==> the timeline of: $trial; the last write was at 0 s, and the next at $(seconds "$gap")"
+  { cat timeline && for host in a b c; do daemon_log "$host"; done; } | sort -s -n -k 1,1 |
+    awk -v start="$gap_start" -v gap="$gap" '$1 >= start - 10000 && $1 <= start + gap + 1000 && ++lines <= 250 {
+      $1 = sprintf("%6.1f", ($1 - start) / 1000); print substr($0, 1, 220) }'
 }
 
 has_writes() { [ "$(wc -l < acknowledged)" -ge "$1" ]; }
@@ -93,6 +125,8 @@ under_load() {
   touch loading
   : > requests
   : > acknowledged
+  : > timeline
+  for host in a b c; do record_containers "$host"; done
   write_notes "$writer_host" >> acknowledged &
   clients=$!
   for host in $remaining; do
@@ -106,11 +140,13 @@ under_load() {
   rm loading
   # shellcheck disable=SC2086 # A list of processes.
   wait $clients
+  for host in a b c; do stop_recording "$host"; done
 
   expect "$trial: the notes are read" eventually site "$writer_host" -o stored
   lost=$(awk -F '[| ]' 'FILENAME == "stored" { stored[$2]; next } !($2 in stored)' stored acknowledged | wc -l)
   gap=$(awk 'NR > 1 && $1 - previous > gap { gap = $1 - previous } { previous = $1 } END { print gap }' acknowledged)
   figure "$(seconds "$gap") without writes, $lost of $(wc -l < acknowledged) writes lost"
+  print_timeline || true
   check "$trial: no acknowledged write is lost" test "$lost" = 0
   [ -n "$remaining" ] || return 0
   figure "$(grep -c failed requests) of $(wc -l < requests) stateless requests failed"
@@ -168,6 +204,40 @@ stay_off() {
   check_policies "$1"
 }
 
+# As in a manual upgrade.
+stop_daemon() {
+  expect "$trial: the daemon stops" on "$1" systemctl stop stackd
+  sleep 60
+  expect "$trial: the daemon starts" on "$1" timeout 150 systemctl start stackd
+}
+
+daemon_process() { on "$1" systemctl show --property=MainPID --value stackd; }
+
+# has_new_daemon HOST OLD_PROCESS
+has_new_daemon() { [ "$(daemon_process "$1")" != "$2" ] && on "$1" systemctl is-active stackd; }
+
+hang_daemon() {
+  hung_process=$(daemon_process "$1")
+  expect "$trial: the daemon runs" test "$hung_process" -gt 1
+  expect "$trial: the daemon is suspended" on "$1" sh -c "kill -STOP $hung_process"
+  expect "$trial: the watchdog restarts it" eventually has_new_daemon "$1" "$hung_process"
+}
+
+# The private network belongs to a unit with the name and the order of WireGuard's. It is in /run, so the next boot does not have it.
+start_vpn() {
+  printf '%s\n' '[Unit]' 'After=network-online.target' '[Service]' 'Type=oneshot' 'RemainAfterExit=yes' 'ExecStart=/bin/rm -f /var/lib/vpn-closed' \
+    "ExecStop=/bin/sh -c 'ip link set eth1 down && touch /var/lib/vpn-closed'" |
+    on "$1" install -D -m 644 /dev/stdin /run/systemd/system/wg-quick@.service &&
+    on "$1" systemctl daemon-reload && on "$1" systemctl start wg-quick@wg0
+}
+
+# The host stays off until the standby has taken over, because a quick return would hide a missing handover.
+reboot_behind_vpn() {
+  expect "$trial: the VPN starts" start_vpn "$1"
+  stay_off "$1"
+  check "$trial: the shutdown closed the VPN" on "$1" test -e /var/lib/vpn-closed
+}
+
 deploy_stateless() {
   for host in a b c; do on "$host" ufw allow 8081/tcp; done
   stackctl deploy --timeout 2m --resolve-image never -c - stateless <<END
@@ -195,6 +265,8 @@ reboot_cluster() {
   expect "the cluster is settled" eventually is_settled
   # First, because a drain would end the tasks that never restart.
   if is_selected drain; then trial_on "$(database_host)" drain drain_node; fi
+  if is_selected stopped; then trial_on "$(database_host)" 'stop the daemon of' stop_daemon; fi
+  if is_selected hung; then trial_on "$(database_host)" 'hang the daemon of' hang_daemon; fi
   for host in a b c; do on "$host" rm -rf /var/log/restart-policies; done
   expect "services with each restart policy deploy" policies a deploy "$busybox_image" a b c
 
@@ -202,6 +274,7 @@ reboot_cluster() {
     first=$(database_host)
     for server in "$first" $(hosts_except "$first"); do trial_on "$server" reboot reboot_node; done
   fi
+  if is_selected vpn; then trial_on "$(database_host)" 'reboot behind a VPN' reboot_behind_vpn; fi
   if is_selected all; then run_trial 'reboot all' under_load '' reboot_together "$(database_host)"; fi
   if is_selected off; then trial_on "$(database_host)" 'switch off' stay_off; fi
   stackctl status > statuses || true
@@ -236,7 +309,7 @@ reboot_single_node() {
 
 phase_reboot() {
   for part in ${REBOOTS-}; do
-    case $part in drain | each | all | off | single) ;; *) echo "FAILED: REBOOTS has the unknown part $part" && return 1 ;; esac
+    case $part in drain | stopped | hung | each | vpn | all | off | single) ;; *) echo "FAILED: REBOOTS has the unknown part $part" && return 1 ;; esac
   done
   : > figures
   [ "${REBOOTS-}" = single ] || reboot_cluster
