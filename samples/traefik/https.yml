@@ -17,6 +17,9 @@ services:
       - --entryPoints.web.address=:80
       - --entryPoints.web.http.redirections.entryPoint.to=websecure
       - --entryPoints.websecure.address=:443
+      # By default, one open connection delays a stop by 10 s. The site is down meanwhile, because the next task needs the volume.
+      - --entryPoints.web.transport.lifeCycle.graceTimeOut=2s
+      - --entryPoints.websecure.transport.lifeCycle.graceTimeOut=2s
       - --certificatesResolvers.le.acme.caServer=${ACME_SERVER:-https://acme-v02.api.letsencrypt.org/directory}
       - --certificatesResolvers.le.acme.email=${EMAIL:?set EMAIL to the contact address for your certificates}
       - --certificatesResolvers.le.acme.storage=/certificates/acme.json
