@@ -9,6 +9,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.standby.NodeShutdown;
 import io.stackctl.standby.StandbyWork;
 import io.stackctl.volume.VolumeMount;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,6 @@ final class HostShutdowns implements Stage {
     }
 
     private static void vacate(TickDraft draft, Node node) {
-        Instant movesEnd = node.updatedAt().plus(NodeShutdown.MOVE_TIMEOUT);
         Set<String> switching = StandbyWork.volumesSwitchingFrom(draft.state(), node.id(), draft.now());
         for (Service service : draft.services()) {
             if (service.removing()) {
@@ -46,8 +46,11 @@ final class HostShutdowns implements Stage {
                 if (task.isEmpty()) {
                     continue;
                 }
-                if (draft.now().isBefore(movesEnd) && awaitsMove(draft, service, place, task.get(), switching)) {
-                    draft.wakeAt(service, movesEnd);
+                Optional<Instant> stopAt = allowedWait(draft, service, place, task.get(), switching)
+                        .map(node.updatedAt()::plus)
+                        .filter(draft.now()::isBefore);
+                if (stopAt.isPresent()) {
+                    draft.wakeAt(service, stopAt.get());
                     draft.keepAwake(service);
                 } else {
                     stop(draft, service, place, task.get());
@@ -60,14 +63,24 @@ final class HostShutdowns implements Stage {
         return task.alive() && task.node().equals(Optional.of(node.id()));
     }
 
-    private static boolean awaitsMove(TickDraft draft, Service service, Place place, Task task, Set<String> switching) {
+    /** How long after the announcement the task may keep running. Empty if it has nothing to wait for. */
+    private static Optional<Duration> allowedWait(
+            TickDraft draft, Service service, Place place, Task task, Set<String> switching) {
         ServiceSpec spec = draft.spec(task);
         if (!Replacement.isServing(draft, task) || VolumeMount.isOneOff(spec)) {
-            return false;
+            return Optional.empty();
         }
         if (VolumeMount.of(spec, task.slot()).stream().anyMatch(mount -> switching.contains(mount.name()))) {
-            return true;
+            return Optional.of(NodeShutdown.SWITCHOVER_TIMEOUT);
         }
+        // The final copy begins only when this task has stopped, so it does not wait for other tasks.
+        if (StandbyRecords.mountsStandbyVolume(draft, spec, task.slot())) {
+            return Optional.empty();
+        }
+        return awaitsSuccessor(draft, service, place) ? Optional.of(NodeShutdown.MOVE_TIMEOUT) : Optional.empty();
+    }
+
+    private static boolean awaitsSuccessor(TickDraft draft, Service service, Place place) {
         if (elsewhere(draft, List.of(place)).findAny().isPresent()) {
             return true;
         }

@@ -12,8 +12,11 @@ import java.util.stream.Stream;
 
 /** Decides how long a host that is shutting down waits for the cluster, and the cluster for that host. */
 public final class NodeShutdown {
-    /** How long tasks keep serving on the host while their successors or volumes are prepared elsewhere. */
+    /** How long tasks keep serving on the host while their successors are prepared elsewhere. */
     public static final Duration MOVE_TIMEOUT = Duration.ofSeconds(30);
+
+    /** How long they keep serving while their volumes are copied. A spot VM has 30 s, which must also cover their stop and the last changes. */
+    public static final Duration SWITCHOVER_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long a slow reboot takes, with firmware checks and updates. */
     public static final Duration REBOOT_TIMEOUT = Duration.ofMinutes(15);

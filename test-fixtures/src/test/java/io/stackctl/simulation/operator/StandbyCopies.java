@@ -51,6 +51,9 @@ public final class StandbyCopies implements Invariant {
     /** Whether a container that is not a task can write the volumes, so that no source confirms a final copy. */
     public boolean hasForeignWriter;
 
+    /** As for a busy database, a switchover does not finish its first passes while the volume is in use. */
+    public boolean switchoversLag;
+
     private final World world;
     private final DataStays disks;
     private final DataLedger ledger;
@@ -221,6 +224,11 @@ public final class StandbyCopies implements Invariant {
     }
 
     private void beginSwitchover(StandbyWork.Switchover move) {
+        LocalVolume first = state().volumes().get(move.volumes().getFirst()).orElseThrow();
+        if (switchoversLag && FinalCopies.mayBeInUse(state(), first)) {
+            pollWithin(STEP);
+            return;
+        }
         String id = world.leader.newId();
         if (!switchoversFail
                 && canCopy(move.volumes(), move.from(), move.to())

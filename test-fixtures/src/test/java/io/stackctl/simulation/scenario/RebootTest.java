@@ -57,6 +57,24 @@ class RebootTest {
         assertThat(standby().redundantOn()).containsExactly(old.value());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theDataIsSentBeforeAProviderCutsThePowerAfterThirtySeconds(boolean switchoverFails) {
+        steps.deploy(DATABASE);
+        copies.switchoversLag = !switchoverFails;
+        copies.switchoversFail = switchoverFails;
+        NodeId old = home();
+
+        shutDown(old, 100);
+        pass(25);
+        assertThat(world.down(old)).isTrue();
+        pass(50);
+
+        assertThat(servingNodes()).hasSize(1).doesNotContain(old);
+        assertThat(standby().lastFailover().filter(failover -> !failover.lossless()))
+                .isEmpty();
+    }
+
     @Test
     void afterAFailedSwitchoverTheFinalCopyTakesOver() {
         steps.deploy(DATABASE);
