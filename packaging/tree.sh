@@ -116,7 +116,7 @@ make_tree() {
   completion _stackctl "$tree/share/zsh/site-functions/_stackctl"
   completion stackctl.fish "$tree/share/fish/vendor_completions.d/stackctl.fish"
 
-  cp -r packaging/systemd/stackd* packaging/systemd/docker-.scope.d "$tree/share/"
+  cp -r packaging/systemd/stackd* packaging/systemd/*.d "$tree/share/"
   git archive HEAD README.md ARCHITECTURE.md CONTRIBUTING.md ci docs samples ':!docs/benchmarks/' | tar -x -C "$tree/share"
   packaging/licences "$tree"
 

@@ -57,7 +57,7 @@ fi
 %defattr(-,root,root,-)
 /usr/bin/*
 /usr/lib/stackctl
-/usr/lib/systemd/system/docker-.scope.d
+/usr/lib/systemd/system/*.d
 /usr/lib/systemd/system/stackd-containers.target
 /usr/lib/systemd/system/stackd.service
 /usr/share/bash-completion/completions/*
