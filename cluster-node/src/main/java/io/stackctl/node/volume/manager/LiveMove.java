@@ -127,7 +127,7 @@ record LiveMove(
             install.setCopy(copy);
             List<String> kept = nodes.run(
                     to, SyncCommand.newBuilder().addAllVolumes(volumes).setInstall(install), lease);
-            var replaced = new ReplacedData(publisher, to, kept);
+            var replaced = new KeptCopyReport(publisher, to, kept);
             replaced.store(loop);
             replaced.report(client);
             lease.commit(VolumeTransfer.movedMessage(target.state(), volumes, from, to), true);

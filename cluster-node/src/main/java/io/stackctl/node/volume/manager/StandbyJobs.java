@@ -97,7 +97,7 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
                             : StandbyOperations.failPromotion(state, job, error, now));
             return;
         }
-        new ReplacedData(publisher, job.node(), kept).store(loop);
+        new KeptCopyReport(publisher, job.node(), kept).store(loop);
         commit.applyAndAwait(loop, publisher);
         LOG.info(
                 "promoted the standby of {} on node {}{}",

@@ -496,7 +496,7 @@ record VolumeTransfer(
             writer.send(ExecInput.newBuilder().setActivate(true));
         }
         for (var writer : writers) {
-            var replaced = new ReplacedData(publisher, to, writer.finishWithNames());
+            var replaced = new KeptCopyReport(publisher, to, writer.finishWithNames());
             replaced.store(loop);
             replaced.report(client);
         }

@@ -17,7 +17,7 @@ import java.util.Map;
  *
  * @param reported for each volume, the volume that keeps its data, followed by those that have expired
  */
-record ReplacedData(Publisher publisher, NodeId node, List<String> reported) {
+record KeptCopyReport(Publisher publisher, NodeId node, List<String> reported) {
     /** Must precede the commit, because the data has its new name even if the commit fails. */
     void store(ControlLoop loop) throws StatusException, InterruptedException {
         List<String> kept = List.copyOf(keptByVolume().values());
