@@ -110,8 +110,8 @@ public record Node(
      * The node's status as seen by the managers.
      *
      * @param address where other nodes reach the node
-     * @param backBy the time until which the managers wait for a daemon that announced a restart; empty once it has
-     *     reconnected
+     * @param backBy the time until which the managers wait for a daemon that announced a restart, or, if the node is
+     *     down, until which failovers wait because its host still responds; empty once it has reconnected
      * @param sync internal; use {@link Lag#of}
      */
     @SuppressWarnings("exports")

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.standby.AbsentDaemons;
 import io.stackctl.standby.OldCopies;
 import io.stackctl.standby.PromotionRules;
 import io.stackctl.standby.StandbyGroup;
@@ -66,11 +67,11 @@ final class StandbyProblems {
         Optional<String> cause = PromotionRules.againstAutomatic(state, targets, group, now)
                 .or(() -> group.standby().failureOf(StandbyState.Step.PROMOTION).map(StandbyState.Failure::error));
 
-        if (group.policy().automatic() && cause.isEmpty() && group.awaitsReboot()) {
+        if (group.policy().automatic() && cause.isEmpty() && AbsentDaemons.delaysFailover(state, group)) {
             found.add(problem(
                             group,
                             Problem.Severity.WARNING,
-                            StandbyText.awaitsReboot(state, group),
+                            StandbyText.awaitsSource(state, group),
                             Remedy.run(
                                     "wait for the node, or give up those writes and fail over now with",
                                     "volume",

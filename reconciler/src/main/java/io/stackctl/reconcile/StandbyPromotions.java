@@ -6,6 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.release.run.RunTemplates;
+import io.stackctl.standby.AbsentDaemons;
 import io.stackctl.standby.FinalCopies;
 import io.stackctl.standby.GroupMember;
 import io.stackctl.standby.Promotion;
@@ -73,7 +74,14 @@ final class StandbyPromotions implements Stage {
         draft.requestAnotherSweep();
         var promotion = new Promotion(group.volumes());
         Instant waitEnds = failedSince(draft, promotion.from()).plus(group.failoverWait());
-        Instant due = Collections.max(List.of(waitEnds, group.retryAt(StandbyState.Step.PROMOTION)));
+        Instant due = Collections.max(List.of(
+                waitEnds,
+                group.standby()
+                        .sourceLostAt()
+                        .map(time -> time.plus(AbsentDaemons.FIRST_PROBE_TIME))
+                        .orElse(waitEnds),
+                AbsentDaemons.awaitedUntil(draft.state(), group).orElse(waitEnds),
+                group.retryAt(StandbyState.Step.PROMOTION)));
         if (draft.now().isBefore(due)) {
             draft.wakeAt(due);
         } else if (FinalCopies.isAwaited(draft.state(), group, draft.now())) {

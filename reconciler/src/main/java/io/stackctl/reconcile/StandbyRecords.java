@@ -8,9 +8,11 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
+import io.stackctl.standby.AbsentDaemons;
 import io.stackctl.standby.FinalCopies;
 import io.stackctl.standby.NodeShutdown;
 import io.stackctl.standby.OldCopies;
@@ -108,6 +110,11 @@ final class StandbyRecords implements Stage {
                 .flatMap(id -> draft.state().nodes().get(id).stream())
                 .toList();
         if (sources.stream().anyMatch(Node::hasAnnouncedShutdown)) {
+            return true;
+        }
+        // A host whose daemon is stopped cannot announce a later shutdown.
+        if (Feature.HOST_SHUTDOWNS.existsIn(draft.state().settings().format())
+                && sources.stream().anyMatch(AbsentDaemons::hasAnnouncedStop)) {
             return true;
         }
         if (standby.sourceLostAt().isEmpty() && NodeShutdown.endsQuorum(draft.state())) {

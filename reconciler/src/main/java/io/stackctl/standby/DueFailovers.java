@@ -61,8 +61,8 @@ public record DueFailovers(ClusterState state, List<StandbyGroup> groups) {
     }
 
     private WaitReason announce(StandbyGroup group) {
-        if (group.awaitsReboot()) {
-            return new WaitReason.Volume("volume " + group.name() + " " + StandbyText.awaitsReboot(state, group)
+        if (AbsentDaemons.delaysFailover(state, group)) {
+            return new WaitReason.Volume("volume " + group.name() + " " + StandbyText.awaitsSource(state, group)
                     + "; to fail over now and give up those writes, run `stackctl volume promote " + group.name()
                     + "`");
         }

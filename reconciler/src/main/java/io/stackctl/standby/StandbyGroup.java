@@ -80,9 +80,12 @@ public record StandbyGroup(
 
     /** How long the volumes' node must be out of contact before an automatic failover. */
     public Duration failoverWait() {
-        return awaitsReboot()
-                ? Collections.max(List.of(policy.nodeWait(), NodeShutdown.REBOOT_TIMEOUT))
-                : policy.nodeWait();
+        return awaitsReboot() ? extendedWait() : policy.nodeWait();
+    }
+
+    /** The wait for a node that will probably return. */
+    Duration extendedWait() {
+        return Collections.max(List.of(policy.nodeWait(), NodeShutdown.REBOOT_TIMEOUT));
     }
 
     /** Why the standby's node lacks an image of the services; empty if none is known to be missing. */

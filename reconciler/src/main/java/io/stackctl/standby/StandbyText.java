@@ -50,10 +50,13 @@ public final class StandbyText {
         return "node " + VolumeReasons.name(state, node) + " has the standby, but cannot run the services now";
     }
 
-    public static String awaitsReboot(ClusterState state, StandbyGroup group) {
-        return "waits up to " + group.failoverWait().toMinutes() + " minutes for node "
-                + VolumeReasons.name(state, group.source().orElseThrow())
-                + " to reboot, because its standby lacks the writes since "
+    public static String awaitsSource(ClusterState state, StandbyGroup group) {
+        String node = VolumeReasons.name(state, group.source().orElseThrow());
+        String awaited = AbsentDaemons.awaitedUntil(state, group).isPresent()
+                ? "the daemon of node " + node + ", whose host still responds"
+                : "node " + node + " to reboot";
+        return "waits up to " + group.extendedWait().toMinutes() + " minutes for " + awaited
+                + ", because its standby lacks the writes since "
                 + time(group.completeCopy().orElseThrow().dataAt());
     }
 }

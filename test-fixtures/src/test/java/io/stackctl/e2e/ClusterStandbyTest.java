@@ -8,6 +8,7 @@ import io.stackctl.fixtures.engine.TestImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** A standby's life on real engines, with a task that appends a line to each of two volumes in turn. */
 @Tag("cluster")
-@Tag("e2e")
 class ClusterStandbyTest {
     private static final String STACK = """
             services:
@@ -33,6 +33,18 @@ class ClusterStandbyTest {
             """.formatted(TestImages.BOX);
 
     @Test
+    void aStoppedOrHungDaemonCostsNoWriteWhileItsHostLives() throws Exception {
+        try (var cluster = LabCluster.found(1, 1)) {
+            try {
+                outlastAbsences(cluster, cluster.member(1), cluster.member(2));
+            } finally {
+                cluster.keepLogs("absent-daemon");
+            }
+        }
+    }
+
+    @Test
+    @Tag("e2e")
     void aServiceFailsOverAndMovesBackWithoutDestroyingACopy() throws Exception {
         try (var cluster = LabCluster.found(1, 1)) {
             try {
@@ -41,6 +53,57 @@ class ClusterStandbyTest {
                 cluster.keepLogs("standby");
             }
         }
+    }
+
+    private static void outlastAbsences(LabCluster cluster, Member manager, Member worker) throws IOException {
+        manager.good("node", "update", "--availability", "pause", manager.name());
+        cluster.deployed(manager, "s", STACK.replace("wait: 10s", "wait: 10s, max_age: 10m"));
+        manager.good("node", "update", "--availability", "active", manager.name());
+        awaitStandbyOn(manager, manager);
+
+        worker.daemon().stop();
+        awaitWaitForDaemon(manager, worker);
+        long written = lines(worker);
+        worker.startDaemon();
+        assertThat(awaitStart(worker, 2).getFirst()).isEqualTo(written);
+
+        worker.daemon().hangAndKill(() -> awaitWaitForDaemon(manager, worker));
+        written = lines(worker);
+        worker.startDaemon();
+        assertThat(awaitStart(worker, 3).getFirst()).isEqualTo(written);
+        assertThat(StandbySite.standby(manager, "s_data").has("LastFailover")).isFalse();
+
+        worker.daemon().hangAndKill(() -> {
+            awaitWaitReason(manager);
+            cluster.lab().fabric().cut(worker.host());
+            Await.until(
+                    "the loss of the host ends the wait",
+                    LabCluster.LIMIT,
+                    () -> !manager.tasksRunning().isEmpty());
+        });
+    }
+
+    /** Returns once the lease has stopped the writer, and a lost node would have been replaced. */
+    private static void awaitWaitForDaemon(Member manager, Member node) {
+        Instant overdue = Instant.now().plusSeconds(25);
+        awaitWaitReason(manager);
+        Await.until(
+                "the lease stops the writer",
+                LabCluster.LIMIT,
+                () -> node.tasksRunning().isEmpty());
+        Await.until(
+                "the policy's wait is long over",
+                LabCluster.LIMIT,
+                () -> Instant.now().isAfter(overdue));
+        awaitWaitReason(manager);
+        assertThat(manager.tasksRunning()).isEmpty();
+    }
+
+    private static void awaitWaitReason(Member manager) {
+        Await.until(
+                "the service waits for the daemon",
+                LabCluster.LIMIT.plusMinutes(1),
+                () -> manager.run("ps", "--no-trunc", "s").out().contains("whose host still responds"));
     }
 
     private static void failOverAndReturn(LabCluster cluster, Member manager, Member worker) throws IOException {

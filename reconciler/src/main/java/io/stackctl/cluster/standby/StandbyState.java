@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param sourceLostAt when the volume's node was marked down or removed; empty while it is up
  * @param writersStoppedAt since when no task has used the volume, while its node cannot run any
- * @param rebootExpected whether the volume's node is shutting down in an orderly way, or may have done so
+ * @param rebootExpected whether the volume's node is shutting down in an orderly way, or may have done so since its daemon was stopped
  * @param redundantOn the nodes whose old copy was handed over completely when their host shut down
  * @param oldCopies the copies that failovers have left behind, oldest first
  */

@@ -40,6 +40,10 @@ public final class Agent {
     boolean connected = true;
     /** Whether the daemon is running. */
     boolean daemon = true;
+    /** Since when the daemon has been absent from a host that was in the cluster's reach all the time. */
+    public Optional<Instant> onlyDaemonAbsentSince = Optional.empty();
+    /** Whether the daemon stays away for so long that the lease guards must stop containers. */
+    boolean guardsAct;
     /** From the start of an orderly shutdown until the host is back. */
     boolean shuttingDown;
 
@@ -362,6 +366,7 @@ public final class Agent {
     }
 
     public void cut() {
+        onlyDaemonAbsentSince = Optional.empty();
         connected = false;
         session++;
     }
@@ -373,6 +378,9 @@ public final class Agent {
     }
 
     void daemonDies() {
+        onlyDaemonAbsentSince = Optional.of(world.now)
+                .filter(_ ->
+                        connected && !world.down(node()) && !World.down(world.leader.withPendingRequests(), node()));
         daemon = false;
         adopting = false;
         session++;
@@ -381,6 +389,8 @@ public final class Agent {
     /** Restarts the daemon, which checks leases first. */
     void daemonStarts() {
         daemon = true;
+        onlyDaemonAbsentSince = Optional.empty();
+        guardsAct = false;
         lease.check();
         prepareAll();
         engine.judgeSoon();

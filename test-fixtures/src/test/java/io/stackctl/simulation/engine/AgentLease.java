@@ -110,7 +110,7 @@ public final class AgentLease {
 
     /** Stops containers whose lease is expiring. Each stop takes the longest time allowed. */
     void check() {
-        if (!agent.daemon) {
+        if (!agent.daemon && !agent.guardsAct) {
             return;
         }
         for (var entry : new TreeMap<>(agent.containers).entrySet()) {

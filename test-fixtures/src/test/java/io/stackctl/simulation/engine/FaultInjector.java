@@ -8,6 +8,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.spec.Mode;
+import io.stackctl.standby.AbsentDaemons;
 import io.stackctl.standby.NodeShutdown;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +59,7 @@ public final class FaultInjector {
                 condition();
                 hang();
                 reboot();
+                absence();
                 next();
             }
         });
@@ -119,6 +121,40 @@ public final class FaultInjector {
             List<Node> nodes = nodes();
             shutDown(nodes.get(random.nextInt(nodes.size())).id(), Duration.ofSeconds(2 + random.nextInt(50)));
         }
+    }
+
+    /** Takes the daemon from a node whose volume has a standby. Has its own random source too. */
+    private void absence() {
+        var random = new SplittableRandom(world.now.toEpochMilli() * 43 + end.toEpochMilli());
+        Duration away = Duration.ofSeconds(10 + random.nextInt(60));
+        if (random.nextInt(4) > 0 || !world.now.plus(away).isBefore(end)) {
+            return;
+        }
+        nodes().stream()
+                .map(Node::id)
+                .filter(id -> AbsentDaemons.hasWritesAtStake(world.state, id))
+                .findFirst()
+                .ifPresent(id -> suspendDaemon(id, away));
+    }
+
+    /** The daemon hangs or cannot start for that long, while its host and its containers keep running. */
+    public void suspendDaemon(NodeId id, Duration away) {
+        Agent agent = world.agents.get(id);
+        if (agent == null || !agent.up() || agent.shuttingDown) {
+            return;
+        }
+        world.coverage.count("absent daemon");
+        agent.guardsAct = true;
+        removeDaemon(agent, away);
+    }
+
+    /** Like {@link #suspendDaemon}, but the daemon first says that it stops. */
+    public void stopDaemon(NodeId id, Duration away) {
+        Node node = world.leader.withPendingRequests().nodes().get(id).orElseThrow();
+        var status = new Node.NodeStatus(
+                Node.State.READY, "", node.status().address(), Optional.of(world.now.plusSeconds(60)));
+        world.leader.request(new Change.PutNode(node.with(status, world.now)));
+        suspendDaemon(id, away);
     }
 
     /** Shuts the host down in an orderly way, and leaves it off for that long. */
@@ -212,10 +248,15 @@ public final class FaultInjector {
             return;
         }
         world.coverage.hit(Fault.DAEMON_KILLED);
+        removeDaemon(agent, world.between(500, 8_000));
+    }
+
+    private void removeDaemon(Agent agent, Duration away) {
+        NodeId node = agent.node();
         agent.lease.beforeCut();
         agent.daemonDies();
         missed(node, agent);
-        world.after(world.between(500, 8_000), () -> {
+        world.after(away, () -> {
             agent.daemonStarts();
             if (agent.up()) {
                 state(node, Node.State.READY);
@@ -292,12 +333,16 @@ public final class FaultInjector {
     private void state(NodeId id, Node.State state) {
         Agent agent = world.agents.get(id);
         SyncState sync = agent != null && agent.shuttingDown ? SyncState.SHUTTING_DOWN : SyncState.IN_SYNC;
+        Optional<Instant> awaitedUntil = Optional.ofNullable(agent)
+                .flatMap(found -> found.onlyDaemonAbsentSince)
+                .filter(_ -> state == Node.State.DOWN)
+                .map(since -> since.plus(NodeShutdown.REBOOT_TIMEOUT));
         world.leader
                 .withPendingRequests()
                 .nodes()
                 .get(id)
                 .ifPresent(node -> world.leader.request(new Change.PutNode(node.with(
-                        new Node.NodeStatus(state, "", node.status().address(), Optional.empty(), sync), world.now))));
+                        new Node.NodeStatus(state, "", node.status().address(), awaitedUntil, sync), world.now))));
     }
 
     private void availability() {

@@ -54,6 +54,7 @@ public final class Invariants {
                 new WaitsEnd(),
                 new WaitsHaveReasons(),
                 new SurvivorsWriteNothing(),
+                new AbsenceCostsNoWrite(),
                 new Shortages());
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Orderly reboots and power cuts on three managers, in simulated time. */
+/** Orderly reboots, absent daemons and power cuts on three managers, in simulated time. */
 class RebootTest {
     private static final String DATA = "a_data";
     private static final String DATABASE = "db good:1 replicas=1 volume=data standby=interval=60s;failover=auto";
@@ -120,6 +120,65 @@ class RebootTest {
         assertThat(servingNodes()).containsExactly(home());
         assertThat(home().equals(old)).isEqualTo(!failsOver);
         assertThat(standby().redundantOn()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"840, false", "1000, true"})
+    void anAbsentDaemonIsWaitedForAsLongAsAReboot(int secondsAway, boolean failsOver) {
+        steps.deploy(DATABASE);
+        NodeId old = home();
+
+        faults.suspendDaemon(old, Duration.ofSeconds(secondsAway));
+        pass(800);
+        assertThat(home()).isEqualTo(old);
+        pass(220);
+
+        assertThat(servingNodes()).containsExactly(home());
+        assertThat(standby().lastFailover().isPresent()).isEqualTo(failsOver);
+    }
+
+    @Test
+    void theWaitForADaemonOutlastsTheLeaderAndNamesACommandThatEndsIt() {
+        steps.deploy(DATABASE);
+        NodeId old = home();
+        faults.suspendDaemon(old, Duration.ofSeconds(150));
+        pass(20);
+        world.leader.change();
+        pass(80);
+
+        assertThat(problems())
+                .filteredOn(problem -> problem.kind() == ProblemKind.STANDBY)
+                .singleElement()
+                .satisfies(problem -> {
+                    assertThat(problem.message()).contains("up to 15 minutes for the daemon");
+                    assertThat(problem.remedy().text()).contains("volume promote a_data");
+                });
+        steps.accepted(new OperatorCommand.PromoteVolume(DATA, false));
+        pass(15);
+
+        assertThat(servingNodes()).hasSize(1).doesNotContain(old);
+        pass(40);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHostThatFallsSilentDuringTheWaitIsAwaitedOnlyIfItsDaemonWasStopped(boolean stopped) {
+        steps.deploy(DATABASE);
+        NodeId old = home();
+        if (stopped) {
+            faults.stopDaemon(old, Duration.ofSeconds(150));
+        } else {
+            faults.suspendDaemon(old, Duration.ofSeconds(150));
+        }
+        pass(70);
+
+        faults.cutPower(old, Duration.ofSeconds(70));
+        pass(60);
+        assertThat(home().equals(old)).isEqualTo(stopped);
+        pass(60);
+
+        assertThat(servingNodes()).containsExactly(home());
+        assertThat(standby().rebootExpected()).isFalse();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.probe.ProbeResult;
 import io.stackctl.reconcile.Observed;
+import io.stackctl.standby.AbsentDaemons;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ final class NodeLiveness {
 
     /** When a probe last reached the daemon of each node. */
     private final Map<NodeId, Instant> lastReached = new HashMap<>();
+
+    private final HostResponses hosts = new HostResponses();
 
     /** The most recent time at which any node connected for the first time in this term. */
     private Instant latestFirstConnectionAt;
@@ -78,6 +81,7 @@ final class NodeLiveness {
     }
 
     void sessionStarted(NodeId node, long session, Instant now) {
+        hosts.forget(node);
         var existing = records.get(node);
         if (existing == null || existing.session == 0) {
             latestFirstConnectionAt = now;
@@ -121,6 +125,7 @@ final class NodeLiveness {
                 new LivenessRecord(0, false, Optional.empty(), Optional.empty(), termStart, termStart, Revision.ZERO));
         if (!liveness.connected) {
             record(node, liveness.probed(result, now));
+            hosts.probed(node, result, now);
             if (result == ProbeResult.OPENED) {
                 lastReached.put(node, now);
             }
@@ -165,15 +170,33 @@ final class NodeLiveness {
             var liveness = recordOf(node);
             boolean connected = liveness.map(LivenessRecord::connected).orElse(false);
             if (connected && node.status().state() != Node.State.READY) {
-                changes.add(put(node, Node.State.READY, "", now));
+                changes.add(new Change.PutNode(withState(node, Node.State.READY, "", now)));
             } else if (anyDue
                     && !connected
                     && node.status().state() != Node.State.DOWN
                     && !now.isBefore(markDownAt(state, node, allConnected))) {
-                changes.add(markDown(state, node, now));
+                changes.add(new Change.PutNode(withWaitForDaemon(state, markDown(state, node, now), now)));
+            } else if (!connected && node.status().state() == Node.State.DOWN) {
+                Node next = withWaitForDaemon(state, node, now);
+                if (!next.equals(node)) {
+                    changes.add(new Change.PutNode(next));
+                }
             }
         }
         return changes;
+    }
+
+    /** Records whether the host of a node that is down still responds. {@code updatedAt} stays the time when it went down. */
+    private Node withWaitForDaemon(ClusterState state, Node node, Instant now) {
+        var status = node.status();
+        Instant lastContact = recordOf(node).map(LivenessRecord::lastContact).orElse(termStart);
+        Optional<Instant> until = hosts.awaitedUntil(node, lastContact, now);
+        if (until.equals(status.backBy()) || (until.isPresent() && !AbsentDaemons.hasWritesAtStake(state, node.id()))) {
+            return node;
+        }
+        return node.with(
+                new Node.NodeStatus(status.state(), status.message(), status.address(), until, status.sync()),
+                node.updatedAt());
     }
 
     /**
@@ -308,9 +331,9 @@ final class NodeLiveness {
         return first.isBefore(second) ? second : first;
     }
 
-    private Change markDown(ClusterState state, Node node, Instant now) {
+    private Node markDown(ClusterState state, Node node, Instant now) {
         if (!Feature.HOST_SHUTDOWNS.existsIn(state.settings().format()) || !wasShutDown(node)) {
-            return put(node, Node.State.DOWN, "no session with its daemon", now);
+            return withState(node, Node.State.DOWN, "no session with its daemon", now);
         }
         var status = new Node.NodeStatus(
                 Node.State.DOWN,
@@ -318,7 +341,7 @@ final class NodeLiveness {
                 node.status().address(),
                 Optional.empty(),
                 SyncState.SHUTTING_DOWN);
-        return new Change.PutNode(node.with(status, now));
+        return node.with(status, now);
     }
 
     /** An older daemon, or one without systemd, announces only its own stop. Its host falls silent afterward. */
@@ -327,8 +350,7 @@ final class NodeLiveness {
         return node.hasAnnouncedShutdown() || (node.status().backBy().isPresent() && hostIsSilent);
     }
 
-    private static Change put(Node node, Node.State nodeState, String message, Instant now) {
-        return new Change.PutNode(
-                node.with(new Node.NodeStatus(nodeState, message, node.status().address()), now));
+    private static Node withState(Node node, Node.State nodeState, String message, Instant now) {
+        return node.with(new Node.NodeStatus(nodeState, message, node.status().address()), now);
     }
 }

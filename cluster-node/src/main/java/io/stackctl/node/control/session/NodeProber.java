@@ -4,10 +4,11 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
-import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.standby.AbsentDaemons;
+import io.stackctl.standby.NodeShutdown;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -67,7 +68,7 @@ final class NodeProber implements AutoCloseable {
         }
     }
 
-    /** Probes a node until it reconnects or is marked down. */
+    /** Probes a node until it reconnects or is marked down, and after that while a failover may wait for its host. */
     void probe(NodeId node) {
         publisher.state().nodes().get(node).ifPresent(this::probe);
     }
@@ -75,7 +76,7 @@ final class NodeProber implements AutoCloseable {
     private void probe(Node node) {
         int nodes = publisher.state().nodes().size();
         var interval = NodeLimits.heartbeatInterval(nodes);
-        var timeout = Collections.max(List.of(Limits.ANNOUNCED_SHUTDOWN_GRACE, NodeLimits.maxReconnectTimeout(nodes)));
+        var timeout = Collections.max(List.of(NodeShutdown.REBOOT_TIMEOUT, NodeLimits.maxReconnectTimeout(nodes)));
         PeerAddress.parse(node.status().address())
                 .map(address ->
                         new NodeProbe(node.id(), address, interval, timeout, loop, () -> needsNoProbe(node.id())))
@@ -91,7 +92,8 @@ final class NodeProber implements AutoCloseable {
                         .state()
                         .nodes()
                         .get(node)
-                        .map(known -> known.status().state() == Node.State.DOWN)
+                        .map(known -> known.status().state() == Node.State.DOWN
+                                && !AbsentDaemons.hasWritesAtStake(publisher.state(), node))
                         .orElse(true);
     }
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.probe.ProbeResult;
@@ -391,6 +393,65 @@ class NodeLivenessTest {
         liveness.probed(LargeCluster.nodeId(0), ProbeResult.OPENED, at(9));
 
         assertThat(liveness.wakeAt(cluster)).contains(at(windowEnd));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OPENED", "REFUSED"})
+    void aHostWithAStandbysSourceIsAwaitedUntilItHasBeenSilentForAWhile(ProbeResult response) {
+        ClusterState down = markedDownWithVolume();
+        assertThat(backBy(down)).isEmpty();
+
+        liveness.probed(NODE, response, at(16));
+        ClusterState awaited = down.with(liveness.changes(down, at(16)));
+        assertThat(backBy(awaited)).contains(at(910));
+        assertThat(awaited.nodes().get(NODE).orElseThrow().updatedAt()).isEqualTo(at(15));
+
+        liveness.probed(NODE, ProbeResult.SILENCE, at(100));
+        liveness.probed(NODE, ProbeResult.SILENCE, at(114));
+        assertThat(liveness.changes(awaited, at(114))).isEmpty();
+        ClusterState lost = awaited.with(liveness.changes(awaited, at(115)));
+        assertThat(backBy(lost)).isEmpty();
+
+        // A host that responds again does not get a longer wait.
+        liveness.probed(NODE, response, at(120));
+        assertThat(backBy(lost.with(liveness.changes(lost, at(120))))).contains(at(910));
+        assertThat(liveness.changes(lost, at(910))).isEmpty();
+    }
+
+    @Test
+    void aSilentHostIsNotAwaited() {
+        ClusterState down = markedDownWithVolume();
+        liveness.probed(NODE, ProbeResult.SILENCE, at(16));
+
+        assertThat(liveness.changes(down, at(16))).isEmpty();
+    }
+
+    @Test
+    void aNewLeaderKeepsTheEndOfTheWaitUntilTheDaemonReturns() {
+        ClusterState down = markedDownWithVolume();
+        liveness.probed(NODE, ProbeResult.REFUSED, at(16));
+        ClusterState awaited = down.with(liveness.changes(down, at(16)));
+
+        var next = new NodeLiveness(at(200));
+        assertThat(next.changes(awaited, at(300))).isEmpty();
+        next.probed(NODE, ProbeResult.REFUSED, at(301));
+        assertThat(next.changes(awaited, at(301))).isEmpty();
+
+        next.sessionStarted(NODE, 1, at(302));
+        assertThat(backBy(awaited.with(next.changes(awaited, at(302))))).isEmpty();
+    }
+
+    private ClusterState markedDownWithVolume() {
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
+        ClusterState before = state.with(new Change.PutVolume(LocalVolume.named("data")
+                .with(NODE, LocalVolume.Copy.CURRENT)
+                .withStandby(Optional.of(StandbyState.EMPTY))));
+        return before.with(liveness.changes(before, at(15)));
+    }
+
+    private static Optional<Instant> backBy(ClusterState known) {
+        return known.nodes().get(NODE).orElseThrow().status().backBy();
     }
 
     private ClusterState clusterWithSessions(int nodes, int sessions) {
