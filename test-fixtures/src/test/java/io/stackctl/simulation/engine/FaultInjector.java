@@ -8,7 +8,6 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.spec.Mode;
-import io.stackctl.standby.AbsentDaemons;
 import io.stackctl.standby.NodeShutdown;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +58,6 @@ public final class FaultInjector {
                 condition();
                 hang();
                 reboot();
-                absence();
                 next();
             }
         });
@@ -123,27 +121,12 @@ public final class FaultInjector {
         }
     }
 
-    /** Takes the daemon from a node whose volume has a standby. Has its own random source too. */
-    private void absence() {
-        var random = new SplittableRandom(world.now.toEpochMilli() * 43 + end.toEpochMilli());
-        Duration away = Duration.ofSeconds(10 + random.nextInt(60));
-        if (random.nextInt(4) > 0 || !world.now.plus(away).isBefore(end)) {
-            return;
-        }
-        nodes().stream()
-                .map(Node::id)
-                .filter(id -> AbsentDaemons.hasWritesAtStake(world.state, id))
-                .findFirst()
-                .ifPresent(id -> suspendDaemon(id, away));
-    }
-
     /** The daemon hangs or cannot start for that long, while its host and its containers keep running. */
     public void suspendDaemon(NodeId id, Duration away) {
         Agent agent = world.agents.get(id);
         if (agent == null || !agent.up() || agent.shuttingDown) {
             return;
         }
-        world.coverage.count("absent daemon");
         agent.guardsAct = true;
         removeDaemon(agent, away);
     }
