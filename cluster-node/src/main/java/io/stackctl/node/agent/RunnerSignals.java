@@ -52,11 +52,6 @@ final class RunnerSignals implements EngineWatch.Listener {
     }
 
     @Override
-    public void stopped(String task) {
-        find(task).ifPresent(runner -> runner.manualStop().onStopped());
-    }
-
-    @Override
     public void started(String task) {
         find(task).ifPresent(runner -> {
             runner.container().markStarted();

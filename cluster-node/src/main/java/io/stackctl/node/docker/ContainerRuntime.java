@@ -146,6 +146,11 @@ public interface ContainerRuntime extends AutoCloseable {
         return false;
     }
 
+    /** Asks the engine, so the result does not depend on the events that this daemon has received. Empty if the container is gone. */
+    default Optional<LastRun> lastRun(String container) throws RuntimeFailure {
+        return Optional.empty();
+    }
+
     /** Starts a container unless it is already running. */
     void start(String container) throws RuntimeFailure;
 

@@ -19,10 +19,12 @@ import io.stackctl.node.agent.task.TaskSockets;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.dataplane.PortProbe;
 import io.stackctl.node.dataplane.tunnel.NetworkJoiner;
+import io.stackctl.node.docker.LastRun;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.engine.DockerRuntime;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.spec.Restart;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -169,6 +171,26 @@ class DockerCommandsTest {
         docker("stop", container);
 
         assertThat(await("t1", Phase.FAILED).error()).contains("task: its container was stopped on the node");
+    }
+
+    @Test
+    void theEngineTellsHowARunEndedEvenAfterItHasDroppedTheEvents() throws Exception {
+        assign(idle("t1").inProject(new Restart(Restart.Condition.ANY, Duration.ZERO, 0, Duration.ZERO)));
+        String id = container("t1", Phase.RUNNING);
+        docker("stop", "-t", "0", id);
+        LastRun stopped = runtime.lastRun(id).orElseThrow();
+        assertThat(stopped.ending()).isEqualTo(LastRun.Ending.STOPPED);
+
+        // The engine keeps 256 events, and each of these calls causes one.
+        for (int event = 0; event < 260; event++) {
+            runtime.rename(id, "name" + event);
+        }
+        assertThat(runtime.lastRun(id)).contains(stopped);
+
+        docker("start", id);
+        assertThat(runtime.lastRun(id).orElseThrow().id()).isNotEqualTo(stopped.id());
+        docker("kill", id);
+        assertThat(await("t1", Phase.FAILED).exitCode()).contains(137);
     }
 
     @Test

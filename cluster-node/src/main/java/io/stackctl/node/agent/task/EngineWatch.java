@@ -41,9 +41,6 @@ public final class EngineWatch implements AutoCloseable {
         /** The container with this ID, which may or may not belong to a task, was told to terminate. */
         void terminating(String container);
 
-        /** A client's request to stop the task's container has succeeded. */
-        void stopped(String task);
-
         void started(String task);
 
         /** An image name may now refer to another image. */
@@ -139,9 +136,7 @@ public final class EngineWatch implements AutoCloseable {
             }
             case EngineEvent.OfContainer(var task, var action) -> {
                 if (!task.isEmpty()) {
-                    if (action.equals("stop")) {
-                        listener.stopped(task);
-                    } else if (action.equals("start")) {
+                    if (action.equals("start")) {
                         listener.started(task);
                     }
                     listener.taskChanged(task);

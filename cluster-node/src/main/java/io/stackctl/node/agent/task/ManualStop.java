@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.task;
 
+import io.stackctl.node.docker.LastRun;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,13 +22,13 @@ public final class ManualStop {
     private static final Duration ANNOUNCEMENT_TIME = Duration.ofMinutes(1);
 
     private static final String UNKNOWN_CALLER = "a client of the engine";
+    private static final String BY_AGENT = "agent\n";
     private static final Logger LOG = LoggerFactory.getLogger(ManualStop.class);
 
     private final Path record;
     private String caller = UNKNOWN_CALLER;
     private Deadline announced = Deadline.expired();
     private Optional<Deadline> eventDue = Optional.empty();
-    private boolean reportedByEngine;
 
     ManualStop(Path record) {
         this.record = record;
@@ -39,35 +40,62 @@ public final class ManualStop {
         announced = Deadline.after(ANNOUNCEMENT_TIME);
     }
 
-    public synchronized void onStopped() {
-        reportedByEngine = true;
-    }
-
     public synchronized void onStarted() {
-        reportedByEngine = false;
-        caller = UNKNOWN_CALLER;
         announced = Deadline.expired();
-        eventDue = Optional.empty();
         forget();
     }
 
+    /** The engine's records do not tell the agent's stop from a client's, and the daemon may restart before it reports the exit. */
+    synchronized void recordStopByAgent() {
+        write(BY_AGENT);
+    }
+
     /** For an exited container: who has stopped it, if anybody. */
-    synchronized Optional<String> stoppedBy() {
-        boolean stopped = reportedByEngine || !announced.hasExpired();
-        try {
-            if (Files.exists(record)) {
-                return Optional.of(Files.readString(record));
-            }
-            if (stopped) {
-                Files.writeString(record, caller);
-            }
-        } catch (IOException failure) {
-            LOG.warn(
-                    "cannot use {}, so a restart of the daemon replaces the stopped task: {}",
-                    record,
-                    failure.toString());
+    synchronized Optional<String> stoppedBy(LastRun run) {
+        Optional<String> recorded = read();
+        if (recorded.filter(BY_AGENT::equals).isPresent()) {
+            return Optional.empty();
         }
-        return Optional.of(caller).filter(_ -> stopped);
+        Optional<String> known = recorded.flatMap(text -> callerIn(text, run));
+        if (known.isPresent() || (run.ending() != LastRun.Ending.STOPPED && announced.hasExpired())) {
+            return known;
+        }
+        String stopper = announced.hasExpired() ? UNKNOWN_CALLER : caller;
+        if (write(run.id() + "\n" + stopper)) {
+            // The announcement must not also explain the end of a later run, whose start may be missed.
+            announced = Deadline.expired();
+        }
+        return Optional.of(stopper);
+    }
+
+    /** A record has the run's ID and then the caller. Version 1.3.0 wrote only the caller. */
+    private static Optional<String> callerIn(String text, LastRun run) {
+        int end = text.indexOf('\n');
+        return end < 0 || text.substring(0, end).equals(run.id())
+                ? Optional.of(text.substring(end + 1))
+                : Optional.empty();
+    }
+
+    private Optional<String> read() {
+        try {
+            return Files.exists(record)
+                    ? Optional.of(Files.readString(record)).filter(text -> !text.isEmpty())
+                    : Optional.empty();
+        } catch (IOException failure) {
+            LOG.warn("cannot read {}: {}", record, failure.toString());
+            return Optional.empty();
+        }
+    }
+
+    private boolean write(String text) {
+        try {
+            Files.createDirectories(record.resolveSibling(""));
+            Files.writeString(record, text);
+            return true;
+        } catch (IOException failure) {
+            LOG.warn("cannot record who stopped a container in {}: {}", record, failure.toString());
+            return false;
+        }
     }
 
     /** For a container that exited after a signal: whether the engine may still report that as a stop. */
@@ -77,6 +105,7 @@ public final class ManualStop {
     }
 
     synchronized void forget() {
+        eventDue = Optional.empty();
         try {
             Files.deleteIfExists(record);
         } catch (IOException failure) {

@@ -9,6 +9,7 @@ import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.StoredReference;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +26,7 @@ public final class TaskContainer {
 
     private final TaskRunnerContext context;
     private final ContainerStop stop;
+    private final ManualStop manualStop;
     private volatile Optional<String> id;
     private volatile boolean terminated;
     private boolean stoppedByAgent;
@@ -34,7 +36,8 @@ public final class TaskContainer {
     private Optional<Duration> seenAliveAt = Optional.empty();
 
     /** {@code recordedId} is the container ID in the task's status from before the daemon restarted. */
-    TaskContainer(TaskRunnerContext context, Optional<String> recordedId) {
+    TaskContainer(TaskRunnerContext context, Optional<String> recordedId, ManualStop manualStop) {
+        this.manualStop = manualStop;
         this.context = context;
         this.stop = new ContainerStop(context);
         this.id = recordedId;
@@ -55,10 +58,6 @@ public final class TaskContainer {
 
     public void markStarted() {
         terminated = false;
-    }
-
-    boolean wasSignaled() {
-        return terminated;
     }
 
     boolean wasStoppedByAgent() {
@@ -202,6 +201,9 @@ public final class TaskContainer {
     /** Stops the container with the task's grace period and returns its exit code. */
     int stop(TaskAssignment task, ContainerState container) throws RuntimeFailure {
         stoppedByAgent = true;
+        if (ProjectLifecycle.applies(task.spec())) {
+            manualStop.recordStopByAgent();
+        }
         stop.run(container, task.spec().container().stopGrace());
         return context.runtime()
                 .inspect(container.container())

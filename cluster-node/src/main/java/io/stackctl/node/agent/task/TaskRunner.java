@@ -12,6 +12,7 @@ import io.stackctl.node.agent.task.Inbox.Instructions;
 import io.stackctl.node.docker.ContainerRuntime.Created;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
+import io.stackctl.node.docker.LastRun;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.rollout.SlotHealth;
@@ -76,8 +77,8 @@ public final class TaskRunner implements Runnable {
         this.inbox = new Inbox(instructions);
         this.preparation = new Preparation(context, inbox::signal);
         this.outage = new EngineOutage(context.processes(), context.leases().clock(), newOnNode);
-        this.taskContainer = new TaskContainer(context, recorded.flatMap(Status::container));
         this.manualStop = new ManualStop(context.files().stopRecord(key.task().value()));
+        this.taskContainer = new TaskContainer(context, recorded.flatMap(Status::container), manualStop);
         this.starter = new ContainerStart(context, outage);
         this.attached = AttachedStart.of(context, instructions.assignment(), inbox::signal);
         this.hooks = new TaskHooks(context, inbox::signal);
@@ -346,18 +347,26 @@ public final class TaskRunner implements Runnable {
                 && ended.phase() != Phase.ORPHANED
                 && container.condition() == Condition.EXITED
                 && !taskContainer.wasStoppedByAgent();
-        Optional<String> caller = mayBeManual ? manualStop.stoppedBy() : Optional.empty();
+        Optional<LastRun> run = mayBeManual ? context.runtime().lastRun(container.container()) : Optional.empty();
+        if (endedAs(run, LastRun.Ending.NOT_ENDED)) {
+            return NextStep.onSignalOrAfter(ManualStop.EVENT_DELAY);
+        }
+        Optional<String> caller = run.flatMap(manualStop::stoppedBy);
         if (caller.isPresent()) {
             if (!tracker.status().hasError(TaskError.Stopped.class)) {
                 tracker.setStatus(Statuses.stoppedBy(tracker.status(), caller.get(), now()));
             }
             return tracker.isBlocked() ? NextStep.NOW : NextStep.ON_SIGNAL;
         }
-        if (mayBeManual && taskContainer.wasSignaled() && manualStop.awaitsEvent()) {
+        if (endedAs(run, LastRun.Ending.SIGNALED) && manualStop.awaitsEvent()) {
             return NextStep.onSignalOrAfter(ManualStop.EVENT_DELAY);
         }
         tracker.setStatus(ended);
         return NextStep.ON_SIGNAL;
+    }
+
+    private static boolean endedAs(Optional<LastRun> run, LastRun.Ending ending) {
+        return run.filter(last -> last.ending() == ending).isPresent();
     }
 
     private NextStep start(TaskAssignment task, ContainerState container) throws RuntimeFailure, InterruptedException {

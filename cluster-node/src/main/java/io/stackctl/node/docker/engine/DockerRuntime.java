@@ -15,6 +15,7 @@ import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.FileOwners;
 import io.stackctl.node.docker.GatewayRank;
 import io.stackctl.node.docker.Labels;
+import io.stackctl.node.docker.LastRun;
 import io.stackctl.node.docker.LocalImage;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.PullEvent;
@@ -137,6 +138,11 @@ public final class DockerRuntime implements ContainerRuntime {
     @Override
     public boolean wasTerminated(String container) throws RuntimeFailure {
         return new ExitCauses(http, resolver).wasTerminated(container);
+    }
+
+    @Override
+    public Optional<LastRun> lastRun(String container) throws RuntimeFailure {
+        return new RunHistory(http).lastRun(container);
     }
 
     @Override

@@ -30,6 +30,10 @@ public record StoredContainers(Path directory) {
                 && (mount.path("Source").asString("") + "/").startsWith(path + "/"));
     }
 
+    boolean wasStoppedManually(String id) throws IOException {
+        return read(directory.resolve(id)).path("HasBeenManuallyStopped").asBoolean(false);
+    }
+
     private List<MountingContainer> withMount(Predicate<JsonNode> matches) throws RuntimeFailure {
         var found = new ArrayList<MountingContainer>();
         try (var entries = Files.newDirectoryStream(directory)) {
