@@ -8,7 +8,7 @@ import io.stackctl.volume.VolumeReasons;
 import java.util.List;
 import java.util.Optional;
 
-/** Names the volumes whose data is only on one node, because no standby has a copy of them. */
+/** Names the volumes whose data is only on one node, because no standby has a copy of their current data. */
 public final class OnlyCopies {
     private static final int MAX_LISTED = 20;
 
@@ -19,8 +19,10 @@ public final class OnlyCopies {
         List<String> volumes = state.volumes()
                 .values()
                 .filter(volume -> volume.isOn(node) && storage.isLocalOn(volume, node))
-                .filter(volume ->
-                        volume.standby().flatMap(standby -> standby.copy()).isEmpty())
+                .filter(volume -> volume.standby()
+                        .flatMap(standby -> standby.copy())
+                        .filter(copy -> !copy.outdated())
+                        .isEmpty())
                 .map(LocalVolume::name)
                 .toList();
         return volumes.isEmpty()

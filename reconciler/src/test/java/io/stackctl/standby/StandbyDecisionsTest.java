@@ -157,6 +157,13 @@ class StandbyDecisionsTest {
     }
 
     @Test
+    void anOutdatedStandbyDoesNotMakeTheRemovalOfItsSourceSafe() {
+        assertThat(OnlyCopies.removalWarning(state, A)).isEmpty();
+        store(COPIED.afterReplacementOn("a"));
+        assertThat(OnlyCopies.removalWarning(state, A).orElse("")).contains("only copy of volume data");
+    }
+
+    @Test
     void aCopyStopsAgingWhenTheSourceIsLost() {
         lose(A);
         store(COPIED.withSourceLostAt(Optional.of(START.plusSeconds(300))));

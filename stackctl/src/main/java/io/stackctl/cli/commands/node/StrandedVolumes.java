@@ -46,7 +46,7 @@ final class StrandedVolumes {
         }
         try {
             List<VolumeState> volumes = client.volumes().list(List.of(), false).volumes().stream()
-                    .filter(volume -> volume.standbyCopy().isEmpty() && hasDataOn(volume, node.get()))
+                    .filter(volume -> !hasStandbyOfCurrentData(volume) && hasDataOn(volume, node.get()))
                     .toList();
             return volumes.isEmpty() ? Optional.empty() : Optional.of(text.apply(node.get(), volumes));
         } catch (ClusterException failure) {
@@ -56,6 +56,12 @@ final class StrandedVolumes {
                     : Optional.of("cannot tell whether node " + name + " has the only copy of a volume: "
                             + failure.getMessage());
         }
+    }
+
+    private static boolean hasStandbyOfCurrentData(VolumeState volume) {
+        return volume.standby()
+                .filter(standby -> standby.copy().isPresent() && !standby.isOutdated())
+                .isPresent();
     }
 
     /** A current copy on another node does not count, because it holds the data of another replica. */

@@ -171,6 +171,13 @@ final class StandbyCommandsTest {
     }
 
     @Test
+    void aRemovalNamesAVolumeWhoseStandbyIsOutdated() {
+        standby("data").setState("outdated");
+
+        assertThat(run("node rm --force node-a").err()).contains("only copy of volume data.");
+    }
+
+    @Test
     void aDrainMovesEachOtherGroupOnceAndContinuesAfterAFailure() {
         volume("broken", "cache");
         volume("uploads", "web");
