@@ -100,6 +100,7 @@ final class ReplicaProblems {
                 checkSlot(place);
             }
         }
+        slots.surplus().forEach(this::countStandIn);
         if (!slots.missing().isEmpty()) {
             outages.add(new Outage(lastSlotChange(), true, "a task has not been created"));
         } else if (wanted == 0 && spec.mode().onEachNode()) {
@@ -122,6 +123,14 @@ final class ReplicaProblems {
         } else {
             outages.add(new Outage(
                     unavailableSince(place, current), isStarting(current), staysInterrupted(place), describe(current)));
+        }
+    }
+
+    /** A surplus replica that an update keeps serving stands in for one that is being replaced. */
+    private void countStandIn(Place surplus) {
+        if (!outages.isEmpty() && surplus.occupants().stream().anyMatch(this::isServing)) {
+            outages.removeLast();
+            checkSlot(surplus);
         }
     }
 
