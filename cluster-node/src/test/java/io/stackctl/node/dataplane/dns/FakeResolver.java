@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane.dns;
 
+import io.stackctl.fixtures.Await;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -18,6 +20,7 @@ import java.util.function.Function;
 final class FakeResolver implements AutoCloseable {
     private final DatagramSocket udp;
     private final ServerSocket tcp;
+    private final Thread udpThread;
     private final BlockingQueue<byte[]> requested = new LinkedBlockingQueue<>();
 
     /** Responds to each UDP query with all datagrams in the list, in order. */
@@ -25,7 +28,7 @@ final class FakeResolver implements AutoCloseable {
             throws IOException {
         udp = new DatagramSocket(address);
         tcp = new ServerSocket(address.getPort(), 50, address.getAddress());
-        Thread.ofVirtual().start(() -> untilClosed(() -> serveUdp(overUdp)));
+        udpThread = Thread.ofVirtual().start(() -> untilClosed(() -> serveUdp(overUdp)));
         Thread.ofVirtual().start(() -> untilClosed(() -> serveTcp(overTcp)));
     }
 
@@ -109,5 +112,7 @@ final class FakeResolver implements AutoCloseable {
     public void close() throws IOException {
         udp.close();
         tcp.close();
+        // Until its receiver wakes up, the socket still swallows queries instead of refusing them.
+        Await.until("the resolver has released its port", Duration.ofSeconds(60), () -> !udpThread.isAlive());
     }
 }
