@@ -50,7 +50,7 @@ final class TransitPorts {
                 existing.apply(port).ifPresentOrElse(kept::add, () -> missing.add(port));
             }
         }
-        var released = new LinkedHashSet<>(missing.isEmpty() ? List.of() : service.transit());
+        Set<TransitPort> released = new LinkedHashSet<>(missing.isEmpty() ? List.of() : service.transit());
         kept.forEach(released::remove);
         for (var port : missing) {
             takeOver(released, port)

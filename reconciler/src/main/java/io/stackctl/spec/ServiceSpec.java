@@ -202,6 +202,10 @@ public record ServiceSpec(
         return ServiceSpecCopy.of(this).networks(others).build();
     }
 
+    public ServiceSpec withPorts(List<PortSpec> others) {
+        return ServiceSpecCopy.of(this).ports(others).build();
+    }
+
     public ServiceSpec withForceUpdate(long counter) {
         return ServiceSpecCopy.of(this).forceUpdate(counter).build();
     }

@@ -12,7 +12,6 @@ import io.stackctl.identity.SharedNames;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Pace;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.copy.ServiceSpecCopy;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +58,7 @@ final class Assignments {
     private static ServiceSpec withCurrentSettings(ServiceSpec task, ServiceSpec current) {
         ServiceSpec spec = ProjectLifecycle.withCurrentLifecycle(task, current);
         if (!task.ports().equals(current.ports()) && current.keepsTasksOf(task)) {
-            spec = ServiceSpecCopy.of(spec).ports(current.ports()).build();
+            spec = spec.withPorts(current.ports());
         }
         if (haveSameSettings(spec, current)) {
             return spec;

@@ -43,7 +43,6 @@ class UnreadFieldsTest {
             "DeployScope.allowances",
             "DeployScope.stacks",
             "NamedPipe.target",
-            "Rollout.order",
             "StackSpec.externalNetworks",
             "Tmpfs.target",
             "Valid.constraint");
