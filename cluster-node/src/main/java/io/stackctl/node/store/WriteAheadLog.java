@@ -91,9 +91,10 @@ final class WriteAheadLog {
         return log.slice(from, to - from).equals(ByteBuffer.allocate(to - from));
     }
 
+    /** Entries are in the default column family. Raft stores its first index in another, which does not move the mark. */
     private boolean addsEntries(int record, int end) {
         ByteBuffer batch = batch(record, end);
-        return batch.limit() > BATCH_HEADER_BYTES && isPut(batch.get(BATCH_HEADER_BYTES));
+        return batch.limit() > BATCH_HEADER_BYTES && batch.get(BATCH_HEADER_BYTES) == PUT;
     }
 
     /** Zeros can only shorten a length, so the record is at least as long as the lengths up to {@code end} say. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -119,6 +120,20 @@ class TornLogTailTest {
     @Test
     void aTornWriteAfterARemovalOfOldEntriesIsRemoved() throws Exception {
         appendAcknowledged(30);
+        database.deleteRange(key(0), key(10));
+        int start = append(1_000);
+        byte[] written = Files.readAllBytes(log);
+
+        assertRepaired(zeroed(written, start, written.length), 20);
+    }
+
+    /** After a snapshot, Raft stores its first index in the column family of its configurations, and the mark stays. */
+    @Test
+    void aTornWriteAfterASnapshotIsRemoved() throws Exception {
+        try (var configurations = database.createColumnFamily(new ColumnFamilyDescriptor(key(0)))) {
+            appendAcknowledged(30);
+            database.put(configurations, key(0), key(10));
+        }
         database.deleteRange(key(0), key(10));
         int start = append(1_000);
         byte[] written = Files.readAllBytes(log);
