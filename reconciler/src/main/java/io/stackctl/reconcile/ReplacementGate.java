@@ -37,12 +37,8 @@ final class ReplacementGate {
     private Optional<Permits> permits = Optional.empty();
     private Optional<ReplacementBudget> moves = Optional.empty();
 
-    /**
-     * @param slots what the parallelism leaves
-     * @param brokenSlots what the parallelism leaves for the slots that serve nothing
-     * @param servingSlots what the failures allow
-     */
-    private record Permits(int slots, int brokenSlots, int servingSlots) {}
+    /** {@code slots} is what the parallelism leaves, and {@code servingSlots} what the failures allow. */
+    private record Permits(int slots, int servingSlots) {}
 
     ReplacementGate(TickDraft draft, Service service) {
         this.draft = draft;
@@ -84,9 +80,8 @@ final class ReplacementGate {
                                 .filter(place -> isUpdating(place) && !Replacement.isOnDrainedNode(draft, place))
                                 .count()
                         >= MAX_UNPLACED_UPDATES;
-        long limit = Math.min(
+        return (int) Math.min(
                 permits().slots(), unavailable + (fitsNowhere ? 0 : permits().servingSlots()));
-        return (int) Math.max(limit, Math.min(unavailable, permits().brokenSlots()));
     }
 
     /** Whether a replacement that was admitted may still take over. A rollout withdraws its own if they may not. */
@@ -249,29 +244,13 @@ final class ReplacementGate {
             return ofRollout(slots, updatable(draft, service, slots.budget(draft, service, rolling)));
         }
         int free = moves().freeSlots(task -> SlotRolloutStates.serves(draft, service, task));
-        return new Permits(free, free, moves().movable());
+        return new Permits(free, moves().movable());
     }
 
     private Permits ofRollout(SlotRolloutStates slots, Updatable budget) {
-        List<Place> inProgress = slots.all().stream()
-                .filter(SlotRolloutState::usesParallelism)
-                .map(SlotRolloutState::place)
-                .toList();
-        // A broken slot that waited for the added replicas would keep restarting the version that is being undone.
-        long replacing =
-                inProgress.stream().filter(place -> !isAddedByRollback(place)).count();
-        return new Permits(
-                ReplacementBudget.freeSlots(policy(), inProgress.size()),
-                ReplacementBudget.freeSlots(policy(), replacing),
-                budget.servingSlots());
-    }
-
-    /** The slot's only other tasks can be those that a scale-down removed. */
-    private boolean isAddedByRollback(Place place) {
-        return service.progress() instanceof Progress.Rolling rolling
-                && rolling.direction() == Progress.Direction.BACK
-                && place.tasks().stream()
-                        .allMatch(task -> task.equals(place.newest()) || task.desired() == Desired.REMOVE);
+        long inProgress =
+                slots.all().stream().filter(SlotRolloutState::usesParallelism).count();
+        return new Permits(ReplacementBudget.freeSlots(policy(), inProgress), budget.servingSlots());
     }
 
     private ReplacementBudget moves() {

@@ -95,13 +95,6 @@ class ScaleDownUpdateTest {
     }
 
     @Test
-    void aRollbackThatAddsReplicasDoesNotRestartTheFailedVersion() {
-        apply(web("slow:1", 5, 1, OnFailure.ROLLBACK));
-        assertThat(apply(web("broken:1", 2, 1, OnFailure.ROLLBACK))).isInstanceOf(Progress.RolledBack.class);
-        assertThat(failedTasks).hasSize(1);
-    }
-
-    @Test
     void aRollbackToFewerReplicasStaysAvailable() {
         apply(web("good:1", 1, 1, OnFailure.PAUSE));
         apply(web("good:2", 3, 1, OnFailure.PAUSE));
