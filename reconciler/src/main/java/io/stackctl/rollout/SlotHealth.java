@@ -71,6 +71,8 @@ public final class SlotHealth {
         return lifetime.compareTo(Limits.RESTARTS_FORGIVEN_AFTER) >= 0
                 || previousExit(place, ended)
                         .filter(_ -> isKeptRunning(spec) && lifetime.compareTo(Thresholds.MIN_RUN) > 0)
+                        // A newer version that failed beside this task says nothing about its recovery.
+                        .filter(previous -> previous.version().compareTo(ended.version()) <= 0)
                         .map(previous -> crashed(spec, previous) ? timeToCrash(place, previous) : Duration.ZERO)
                         .filter(lasted -> lifetime.compareTo(lasted.multipliedBy(2)
                                         .plus(spec.update().monitor()))

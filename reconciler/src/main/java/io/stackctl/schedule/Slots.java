@@ -73,7 +73,8 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
      * has begun to replace, although nothing may be running in them.
      */
     public static Slots current(Service service, ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
-        if (!isUpdating(service) || !(spec.mode() instanceof Mode.Replicated(int replicas))) {
+        if (!(spec.mode() instanceof Mode.Replicated(int replicas))
+                || !(isUpdating(service) || hasLeftSurplus(service, places, replicas))) {
             return of(service, spec, places, nodes);
         }
         return replicated(spec, places, replicas, used -> {
@@ -81,6 +82,17 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
                     isRollingBack(service) ? ScaleDown.longestRunningFirst(used) : ScaleDown.keepFirst(used);
             return ScaleDown.replacedFirst(service, order);
         });
+    }
+
+    /** An update that tolerates failures can end beside its surplus, which must not then displace the updated slots. */
+    private static boolean hasLeftSurplus(Service service, List<Place> places, int replicas) {
+        return places.size() > replicas
+                && !service.stopped()
+                && places.stream().filter(Place::inUse).count() > replicas
+                && places.stream()
+                        .map(Place::newest)
+                        .anyMatch(task -> task.version().equals(service.version())
+                                && task.createdAt().isAfter(service.updatedAt()));
     }
 
     /** Whether a running service has an unfinished update or rollback. */
