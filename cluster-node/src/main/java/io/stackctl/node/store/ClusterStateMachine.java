@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,7 @@ final class ClusterStateMachine implements StateMachine {
     private final SnapshotFile snapshots;
     private final SnapshotRule rule;
     private final Raft raft;
+    private final BiPredicate<Long, Long> logContradicts;
     private volatile ClusterState state = ClusterState.EMPTY;
     private volatile long leaderTerm = NOT_LEADER;
     private long entriesSinceSnapshot;
@@ -72,7 +74,9 @@ final class ClusterStateMachine implements StateMachine {
             DiskSpace space,
             SnapshotFile snapshots,
             SnapshotRule rule,
-            Raft raft) {
+            Raft raft,
+            BiPredicate<Long, Long> logContradicts) {
+        this.logContradicts = logContradicts;
         this.listener = listener;
         this.fatalErrors = fatalErrors;
         this.space = space;
@@ -213,11 +217,12 @@ final class ClusterStateMachine implements StateMachine {
 
     /**
      * Validates jraft's snapshot metadata file, which has no checksum. Its index decides what is read from the log, and
-     * a damaged peer name makes jraft hang.
+     * a damaged peer name makes jraft hang. With a wrong term, jraft discards the log, which a sole manager cannot get back.
      */
-    private static boolean matchesMetadata(SnapshotFile.Snapshot loaded, RaftOutter.@Nullable SnapshotMeta meta) {
+    private boolean matchesMetadata(SnapshotFile.Snapshot loaded, RaftOutter.@Nullable SnapshotMeta meta) {
         return meta != null
                 && meta.getLastIncludedIndex() == loaded.index()
+                && !(meta.getPeersCount() == 1 && logContradicts.test(loaded.index(), meta.getLastIncludedTerm()))
                 && meta.getPeersList().stream().allMatch(name -> new PeerId().parse(name));
     }
 

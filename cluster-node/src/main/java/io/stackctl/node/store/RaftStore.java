@@ -168,7 +168,13 @@ public final class RaftStore implements Store {
                 settings.self,
                 done -> Optional.ofNullable(running).ifPresent(current -> current.node.snapshot(done)));
         var created = new ClusterStateMachine(
-                listener, fatalErrors, space, new SnapshotFile(headerCodec), settings.snapshots, raft);
+                listener,
+                fatalErrors,
+                space,
+                new SnapshotFile(headerCodec),
+                settings.snapshots,
+                raft,
+                storage::contradicts);
         running = new RunningState(directory, node, created, headerCodec, storage, settings.channels, fatalErrors);
         stateMachine = created;
         initialize(

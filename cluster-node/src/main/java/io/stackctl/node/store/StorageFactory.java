@@ -48,6 +48,12 @@ final class StorageFactory implements JRaftServiceFactory {
         }
     }
 
+    /** Whether the log has an entry at the index that belongs to another term. */
+    boolean contradicts(long index, long term) {
+        var entry = log == null ? null : log.getEntry(index);
+        return entry != null && entry.getId().getTerm() != term;
+    }
+
     /** Returns the index of the log's first entry. */
     long firstIndex() {
         return log == null ? 0 : log.getFirstLogIndex();
