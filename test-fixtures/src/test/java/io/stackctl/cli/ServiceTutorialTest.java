@@ -136,7 +136,11 @@ class ServiceTutorialTest {
                 .startsWith("demo  revision 1, nothing to change");
         var id = good("service ls -q").strip();
         assertThat(good("deploy -c " + file + " demo")).contains("Updating service demo_web (id: " + id + ")\n");
-        assertThat(good("service ls --format {{.Replicas}}")).isEqualTo("1/1\n");
+        // The surplus replica serves until the update ends, and the deploy does not wait for it to stop.
+        Await.until(
+                "the surplus task is gone",
+                LIMIT,
+                () -> good("service ls --format {{.Replicas}}").equals("1/1\n"));
         assertThat(good("diff -c " + file + " demo")).doesNotContain("drift");
         assertThat(good("history --format {{.Result}} demo")).isEqualTo("settled\nsettled\n");
     }
