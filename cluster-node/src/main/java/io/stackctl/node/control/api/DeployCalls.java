@@ -32,6 +32,7 @@ final class DeployCalls {
     private final ImageDigests digests;
     private final PortCheck ports;
     private final VolumeSurvey volumes;
+    private final PlanRehearsals rehearsals = new PlanRehearsals();
 
     DeployCalls(Publisher publisher, ControlLoop loop, ImageDigests digests, PortCheck ports, VolumeSurvey volumes) {
         this.publisher = publisher;
@@ -75,7 +76,7 @@ final class DeployCalls {
         var discovered = volumes.find(stack.services());
         var writerWarnings = volumes.checkOtherWriters(stack.services());
         var state = publisher.state();
-        var planned = DeployReplies.preview(message, discovered.applyLocations(state), digests);
+        var planned = DeployReplies.preview(message, discovered.applyLocations(state), digests, rehearsals);
         var plan = planned.toBuilder()
                 .clearDataLoss()
                 .addAllDataLoss(volumes.withoutEmptyVolumes(planned.getDataLossList(), state))

@@ -78,7 +78,8 @@ final class DeployReplies {
      * Plans the deploy against the current state. Warnings are included only on request, because older CLIs reject a
      * plan that has them.
      */
-    static PlanMessage preview(DeployRequest message, ClusterState state, ImageDigests digests)
+    static PlanMessage preview(
+            DeployRequest message, ClusterState state, ImageDigests digests, PlanRehearsals rehearsals)
             throws StatusException, DecodeException {
         var decoded = DeployRequests.read(message, state, digests);
         var plan = decoded.request().preview(state);
@@ -91,21 +92,21 @@ final class DeployReplies {
                     refusal.get().auditText());
             throw Replies.refused(refusal.get());
         }
-        return message.getTakesWarnings()
-                ? planWithWarnings(plan, decoded.unchecked(), state)
-                : PlanCodec.toMessage(requireAccepted(plan));
+        PlanMessage rehearsed = rehearsals.describe(state, requireAccepted(plan));
+        return message.getTakesWarnings() ? planWithWarnings(rehearsed, plan, decoded.unchecked(), state) : rehearsed;
     }
 
     /**
-     * Builds the plan message, with warnings.
+     * Adds the warnings to the plan's message.
      *
      * @param unchecked the images that could not be checked
      * @param state the cluster state that the plan was computed from
      */
-    private static PlanMessage planWithWarnings(Planned planned, UncheckedImages unchecked, ClusterState state)
+    private static PlanMessage planWithWarnings(
+            PlanMessage message, Planned planned, UncheckedImages unchecked, ClusterState state)
             throws StatusException {
         var plan = requireAccepted(planned);
-        return PlanCodec.toMessage(plan).toBuilder()
+        return message.toBuilder()
                 .addAllWarnings(unchecked.warnings())
                 .addAllWarnings(plan.warnings())
                 .addAllWarnings(unchangedTaskWarnings(state, plan))

@@ -1,0 +1,86 @@
+package io.stackctl.rehearsal;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.ListeningPorts;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.reconcile.Observed;
+import io.stackctl.spec.PortSpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The agents of a rehearsal. Each node that is ready does at once what it is told, and every program works. */
+final class IdealNodes {
+    private final StackId stack;
+    private final NavigableSet<NodeId> ready = new TreeSet<>();
+
+    IdealNodes(ClusterState state, StackId stack) {
+        this.stack = stack;
+        state.nodes()
+                .values()
+                .filter(node -> node.status().state() == Node.State.READY)
+                .forEach(node -> ready.add(node.id()));
+    }
+
+    static List<Service> servicesOf(ClusterState state, StackId stack) {
+        Optional<StackId> owner = Optional.of(stack);
+        return state.services()
+                .values()
+                .filter(service -> service.stack().equals(owner))
+                .toList();
+    }
+
+    SortedMap<NodeId, Observed.NodeSight> sights(ClusterState state, Instant now) {
+        var sight = new Observed.NodeSight(true, state.revision(), now);
+        var sights = new TreeMap<NodeId, Observed.NodeSight>();
+        ready.forEach(node -> sights.put(node, sight));
+        return sights;
+    }
+
+    /** The status reports with which the agents respond to the state. */
+    List<Change> reports(ClusterState state, Instant now) {
+        var changes = new ArrayList<Change>();
+        for (Service service : servicesOf(state, stack)) {
+            for (Task task : state.tasks().of(service.id())) {
+                Phase goal = goal(task);
+                if (task.alive()
+                        && task.phase().compareTo(goal) < 0
+                        && task.node().filter(ready::contains).isPresent()) {
+                    task.applyStatusReport(report(state, task, goal, now))
+                            .ifPresent(reported -> changes.add(new Change.PutTask(reported)));
+                }
+            }
+        }
+        return changes;
+    }
+
+    private static Phase goal(Task task) {
+        return switch (task.desired()) {
+            case READY -> Phase.READY;
+            case RUNNING -> Phase.RUNNING;
+            case COMPLETE -> Phase.COMPLETE;
+            case SHUTDOWN, REMOVE -> Phase.SHUTDOWN;
+        };
+    }
+
+    private static Status report(ClusterState state, Task task, Phase phase, Instant now) {
+        List<Integer> open = phase == Phase.RUNNING
+                ? state.spec(task.spec()).ports().stream().map(PortSpec::target).toList()
+                : List.of();
+        return Status.of(phase, now, "")
+                .withPhase(phase, now, TaskActivity.routine("").with(new ListeningPorts(open, List.of())));
+    }
+}
