@@ -147,6 +147,7 @@ final class Composition {
         Yaml.Mapping validated = new SchemaCheck(reading, diagnostics)
                 .check(interpolated, file.get().version());
         Context context = new Context(file.get().version(), reading, directory, environment, files, diagnostics);
+        IgnoredExtensions.report(validated, context);
         return Optional.of(
                 new NormalizedFile(path, file.get(), validated, FileNormalizer.normalize(validated, context), context));
     }

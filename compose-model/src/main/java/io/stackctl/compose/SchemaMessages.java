@@ -91,7 +91,7 @@ final class SchemaMessages {
         AllowedKeys known = keys.computeIfAbsent(error.getSchemaLocation(), this::keys);
         String owner = path.length() == 0 ? "a compose file" : "`" + name(path) + "`";
         Diagnostic unknown = Diagnostic.at(span, Code.UNKNOWN_KEY, "`" + key + "` is not a key of " + owner)
-                .withLabel(suggestion(key, known));
+                .withLabel(correction(key, known));
         if (path.length() == 0 && key.equals("jobs")) {
             return unknown.withHelp(
                     "declare each job under `services`, with `deploy.mode: replicated-job` and, to repeat it, `x-schedule`");
@@ -205,6 +205,13 @@ final class SchemaMessages {
     private static String name(YamlPath path) {
         boolean index = !path.last().isEmpty() && path.last().chars().allMatch(Character::isDigit);
         return index ? path.parent().last() + "[" + path.last() + "]" : path.length() == 0 ? "the file" : path.last();
+    }
+
+    /** A key of this mapping can be rejected too, under Docker's rules. It needs no other place. */
+    private static Optional<String> correction(String key, AllowedKeys known) {
+        return ExtensionKeys.correction(key, known.all())
+                .filter(_ -> !known.all().contains(key))
+                .or(() -> suggestion(key, known));
     }
 
     /** Caches suggestions, because a typo often repeats, and stops computing new ones at a limit. */

@@ -60,13 +60,6 @@ public final class StandbyExtension {
         var mounted = new TreeSet<String>();
         for (Service service : file.services().values()) {
             service.mounts().forEach(mount -> mount.source().ifPresent(source -> mounted.add(source.value())));
-            ValueReader definition =
-                    ValueReader.of(file.tree()).section("services").section(service.name());
-            if (definition.has(KEY)) {
-                diagnostics.add(Diagnostic.at(
-                                definition.keySpan(KEY), Code.IGNORED_KEY, "`x-standby` has no effect on a service")
-                        .withLabel("put it on a volume under the top-level `volumes`"));
-            }
         }
         for (String name : file.volumes().keySet()) {
             checkVolume(name, definitionOf(file, name), mounted.contains(name)).ifPresent(diagnostics::add);
