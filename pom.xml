@@ -42,6 +42,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <junit.version>5.14.4</junit.version>
     <netty.version>4.2.18.Final</netty.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <re2j.version>1.8</re2j.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -103,6 +104,7 @@
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
+      <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>${java-diff-utils.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>

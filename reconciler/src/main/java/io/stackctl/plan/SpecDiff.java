@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.text.SecretMasking;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -103,7 +103,8 @@ class RevisionCommandsTest {
         assertThat(run.out().lines())
                 .containsExactly(
                         "demo  revision 42 -> 43 (not applied)",
-                        "~ config nginx.conf      new version 3f2a (was 91bc); used by web",
+                        "~ config nginx.conf      content changed; used by web",
+                        "    (to see the changed lines, add --show-values)",
                         "- service cron           2 tasks stopped (no longer in the compose file; --prune)",
                         "~ service web            6 tasks replaced, start-first, 2 at a time",
                         "    environment DB_PASSWORD  (value changed, hidden)",
@@ -133,7 +134,7 @@ class RevisionCommandsTest {
                         "\"action\": \"new-version\"",
                         "\"removed\": true");
         assertThat(diff("-o", "markdown").out())
-                .contains("```diff", "! service web", "- service cron", "new version; used by web")
+                .contains("```diff", "! service web", "- service cron", "content changed; used by web")
                 .doesNotContain("3f2a", "91bc");
     }
 

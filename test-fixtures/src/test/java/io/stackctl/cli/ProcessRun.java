@@ -27,25 +27,31 @@ public record ProcessRun(int code, String out, String err) {
     /** {@code err} receives the error output as it is written. */
     static ProcessRun with(
             ProcessCluster cluster, Map<String, String> variables, ByteArrayOutputStream err, String... arguments) {
-        return run(cluster::channel, variables, err, arguments);
+        return run(cluster::channel, variables, err, false, arguments);
+    }
+
+    /** Runs the command with stdout on a terminal. */
+    static ProcessRun onTerminal(ProcessCluster cluster, Map<String, String> variables, String... arguments) {
+        return run(cluster::channel, variables, new ByteArrayOutputStream(), true, arguments);
     }
 
     /** For a command that connects only once. It closes the channel. */
     static ProcessRun over(ManagedChannel channel, String... arguments) {
-        return run(() -> channel, Map.of(), new ByteArrayOutputStream(), arguments);
+        return run(() -> channel, Map.of(), new ByteArrayOutputStream(), false, arguments);
     }
 
     private static ProcessRun run(
             Supplier<ManagedChannel> channels,
             Map<String, String> variables,
             ByteArrayOutputStream err,
+            boolean outIsTerminal,
             String... arguments) {
         var out = new ByteArrayOutputStream();
         var terminal = new Terminal(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 InputStream.nullInputStream(),
-                false,
+                outIsTerminal,
                 false);
         var context = new CommandContext(
                 terminal,

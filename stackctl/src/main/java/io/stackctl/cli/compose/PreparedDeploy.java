@@ -9,6 +9,7 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cluster.Bytes;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
@@ -27,6 +28,7 @@ import java.util.SortedMap;
  * @param notes notes for the plan about a project's bind mounts
  * @param honoredKeyNotes a note for each key that Docker ignores but stackctl applies
  * @param locations each service's location in the files, by short name
+ * @param secretValues the contents of all secrets of {@code wholeStack}, which no output may show
  */
 public record PreparedDeploy(
         Requests.Deploy request,
@@ -36,10 +38,11 @@ public record PreparedDeploy(
         List<String> notes,
         List<String> honoredKeyNotes,
         SortedMap<String, SourceLocation> locations,
-        ViolationLocator locator) {
+        ViolationLocator locator,
+        List<Bytes> secretValues) {
     public PreparedDeploy withRequest(Requests.Deploy other) {
         return new PreparedDeploy(
-                other, wholeStack, fileToBuild, largeUploads, notes, honoredKeyNotes, locations, locator);
+                other, wholeStack, fileToBuild, largeUploads, notes, honoredKeyNotes, locations, locator, secretValues);
     }
 
     /** Returns the notes only if the steps create a service, so that they are not repeated for every update. */

@@ -154,6 +154,7 @@ public final class StackInput {
         }
         var spec = selection.apply(wholeStack);
         var secrets = contents(converted.secrets());
+        var secretValues = List.copyOf(secrets.values());
         secrets.keySet().retainAll(spec.secrets().stream().map(SecretSpec::name).toList());
         var configs = contents(converted.configs());
         configs.putAll(binds.archives());
@@ -185,7 +186,15 @@ public final class StackInput {
         var fileToBuild = Optional.of(file).filter(_ -> reading.builds());
         var locator = new ViolationLocator(stack, file.tree());
         return new PreparedDeploy(
-                request, wholeStack, fileToBuild, largeUploads, notes, honoredKeyNotes, locations, locator);
+                request,
+                wholeStack,
+                fileToBuild,
+                largeUploads,
+                notes,
+                honoredKeyNotes,
+                locations,
+                locator,
+                secretValues);
     }
 
     /** Older managers would take the labels for a change. */

@@ -60,7 +60,8 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
 
     @Option(
             names = "--show-values",
-            description = "With -o markdown, also show environment values, commands, health checks and labels")
+            description =
+                    "Show the changed lines of configs and uploaded files even without a terminal; with -o markdown, also environment values, commands, health checks and labels")
     private boolean showValues;
 
     public DiffCommand(CommandContext context) {
@@ -111,15 +112,28 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
                             SocketNotes.of(prepared.request().stack().services()))
                     .flatMap(List::stream)
                     .toList();
+            var contents = showsContents() ? ContentDiffs.of(client, built, plan) : ContentDiffs.withheld(plan);
             context.print(
                     switch (planFormat) {
-                        case TEXT -> PlanPrinter.text(preview, notes);
-                        case MARKDOWN -> PlanPrinter.markdown(preview, notes, showValues);
+                        case TEXT -> PlanPrinter.text(preview, notes, contents);
+                        case MARKDOWN -> PlanPrinter.markdown(preview, notes, showValues, contents);
                         case JSON -> PlanJson.of(preview, notes);
                     });
             return (exitCode && plan.to() != plan.from() ? ExitCode.CHANGES : ExitCode.SUCCESS).number();
         } catch (ClusterException refused) {
             throw prepared.withLocations(context, refused);
         }
+    }
+
+    /** Files can hold passwords. Markdown is meant to be published, and some CI runners give their jobs a terminal. */
+    private boolean showsContents() {
+        return switch (planFormat) {
+            case TEXT ->
+                showValues
+                        || (context.terminal().outIsTerminal()
+                                && context.environment().getOrDefault("CI", "").isEmpty());
+            case MARKDOWN -> showValues;
+            case JSON -> false;
+        };
     }
 }

@@ -17,6 +17,7 @@ import io.stackctl.template.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,11 +32,11 @@ public final class PlanPrinter {
     private final List<String> notes;
     private final List<String> lines = new ArrayList<>();
 
-    private final boolean showValues;
+    private final Map<String, List<String>> contents;
     private final UnaryOperator<FieldChange> redaction;
 
-    private PlanPrinter(Preview preview, List<String> notes, boolean showValues) {
-        this.showValues = showValues;
+    private PlanPrinter(Preview preview, List<String> notes, boolean showValues, Map<String, List<String>> contents) {
+        this.contents = contents;
         this.redaction = showValues ? UnaryOperator.identity() : FreeTextFields::hide;
         this.plan = preview.plan();
         this.uncheckedServices = preview.uncheckedServices();
@@ -45,7 +46,12 @@ public final class PlanPrinter {
 
     /** {@code notes} are messages about the compose files, printed with the other warnings. */
     public static String text(Preview preview, List<String> notes) {
-        return new PlanPrinter(preview, notes, true)
+        return text(preview, notes, Map.of());
+    }
+
+    /** {@code contents} has the lines to print below each changed config, by its name. */
+    static String text(Preview preview, List<String> notes, Map<String, List<String>> contents) {
+        return new PlanPrinter(preview, notes, true, contents)
                 .print(DataLossText.section(preview.plan().dataLoss())).stream()
                         .map(TerminalText::singleLine)
                         .collect(Collectors.joining("\n", "", "\n"));
@@ -55,8 +61,9 @@ public final class PlanPrinter {
      * Renders the plan as Markdown, for a comment on a pull request. Without {@code showValues}, it shows that a
      * free-text field changed but not its content.
      */
-    static String markdown(Preview preview, List<String> notes, boolean showValues) {
-        var lines = new PlanPrinter(preview, notes, showValues)
+    static String markdown(
+            Preview preview, List<String> notes, boolean showValues, Map<String, List<String>> contents) {
+        var lines = new PlanPrinter(preview, notes, showValues, contents)
                 .print(List.of()).stream()
                         .map(line -> line.startsWith("~") ? "!" + line.substring(1) : line)
                         .toList();
@@ -70,7 +77,8 @@ public final class PlanPrinter {
     /** Hides free text, because the progress of a rollback often ends up in a pipeline's log. */
     static List<String> rollbackSteps(String stack, List<PlanStep> steps) {
         var plan = new StackPlan(stack, "", 0, 0, steps, List.of(), PlacementPreview.NOTHING, List.of());
-        var printer = new PlanPrinter(new Preview(plan, List.of(), List.of(), Immutable.emptyMap()), List.of(), false);
+        var printer = new PlanPrinter(
+                new Preview(plan, List.of(), List.of(), Immutable.emptyMap()), List.of(), false, Map.of());
         for (PlanStep step : steps) {
             if (step instanceof PlanStep.Remove) {
                 printer.addObject("-", step.subject(), "not in the restored revision");
@@ -122,19 +130,21 @@ public final class PlanPrinter {
                                 + (isUpload(subject)
                                         ? "(no longer bound)"
                                         : "(no longer in the compose file; --prune)"));
-            case PlanStep.NewVersion(var subject, var before, var after, var usedBy, var files) -> {
+            case PlanStep.NewVersion(var subject, var _, var _, var usedBy, var files) -> {
                 addObject(
                         "~",
                         subject,
-                        "new version" + (showValues ? " " + after + " (was " + before + ")" : "")
-                                + (usedBy.isEmpty() ? "" : "; used by " + String.join(", ", usedBy)));
+                        "content changed" + (usedBy.isEmpty() ? "" : "; used by " + String.join(", ", usedBy)));
                 files.forEach(file -> lines.add("    " + line(file)));
+                if (subject.kind() == ObjectKind.CONFIG) {
+                    contents.getOrDefault(subject.name(), List.of()).forEach(line -> lines.add("    " + line));
+                }
             }
             case PlanStep.Change change
             when change.onlyRestarts() -> addObject("=", change.subject(), "ended tasks start again");
             case PlanStep.Change(var subject, var fields, var effect) -> {
                 addObject("~", subject, effect(effect));
-                fields.stream().filter(field -> !repeatsImage(field, fields)).forEach(this::addField);
+                addFields(fields);
             }
             case PlanStep.Keep(var subject, var reason) -> {
                 if (reason == PlanStep.Keep.Reason.LEFT_FILE) {
@@ -166,8 +176,10 @@ public final class PlanPrinter {
         lines.add((mark + " " + padded(subject.kind().text() + " " + name, OBJECT_WIDTH) + effect).stripTrailing());
     }
 
-    private void addField(FieldChange field) {
-        lines.add("    " + line(redaction.apply(field)));
+    private void addFields(List<FieldChange> fields) {
+        var distinct =
+                fields.stream().filter(field -> !repeatsImage(field, fields)).toList();
+        FieldLines.of(plan.stack(), distinct, redaction).forEach(line -> lines.add("    " + line));
     }
 
     /** Formats a field with its old and new values. */
@@ -211,6 +223,7 @@ public final class PlanPrinter {
             }
             lines.add("! drift: " + drift.service() + " "
                     + drift.field()
+                            .map(FieldLines::withShortDigests)
                             .map(redaction)
                             .map(this::describeDrift)
                             .orElse("was removed manually, but is part of revision " + plan.from()));

@@ -1,4 +1,4 @@
-package io.stackctl.plan;
+package io.stackctl.text;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * Decides whether to mask a value in a plan. This is a heuristic based on the value's name and form, and it affects
  * only the output.
  */
-final class SecretMasking {
+public final class SecretMasking {
     private static final Pattern NAME = Pattern.compile(
             "PASSW|PASSPHRASE|SECRET|TOKEN|CREDENTIAL|PRIVATE|API_?KEY|ACCESS_?KEY|SIGNING_?KEY|(^|_)(PASS|PWD|KEY|SALT|DSN)$");
 
@@ -45,7 +45,7 @@ final class SecretMasking {
 
     private SecretMasking() {}
 
-    static boolean shouldMask(String name, CharSequence value) {
+    public static boolean shouldMask(String name, CharSequence value) {
         var normalized = name.toUpperCase(Locale.ROOT).replace('-', '_').replace('.', '_');
         // A name with a space is a field path such as "networks auth", not the name of a variable, label or option.
         boolean variable = !name.contains(" ");

@@ -1,4 +1,4 @@
-package io.stackctl.plan;
+package io.stackctl.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
