@@ -68,6 +68,7 @@ const dialog = page.getByRole('dialog');
 async function confirm(label, notice) {
   await button(label, dialog).click();
   await see(notice, page.locator('.notices'));
+  if (await button('Dismiss').isVisible()) await button('Dismiss').click();
 }
 
 /** Photographs the view in light, dark and at phone width, where nothing may be wider than the screen. */

@@ -2,7 +2,6 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.identity.ComposeIdentity;
-import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.CrossStackStorage;
 import java.util.ArrayList;
@@ -44,9 +43,6 @@ final class OtherStacks {
     private static CrossStackStorage storage(PlanDraft draft) {
         List<ServiceSpec> specs =
                 draft.planned.stream().map(PlannedService::spec).toList();
-        String stack = draft.isStackPlan()
-                ? draft.spec().name()
-                : draft.spec().services().getFirst().labels().getOrDefault(Namespace.LABEL, "");
-        return new CrossStackStorage(draft.state(), stack, specs);
+        return new CrossStackStorage(draft.state(), draft.stackName(), specs);
     }
 }

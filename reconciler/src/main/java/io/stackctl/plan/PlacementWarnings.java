@@ -14,7 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Warns about placement settings that do not move running tasks, or that leave a global service without any. */
+/** Warns about placement settings that have no effect, that do not move running tasks, or that leave a global service without any. */
 final class PlacementWarnings {
     private PlacementWarnings() {}
 
@@ -25,12 +25,24 @@ final class PlacementWarnings {
                 exceededLimit(after, service).ifPresent(warnings::add);
                 changedPreferences(after, service).ifPresent(warnings::add);
             }
+            if (service.changesVersion() && !service.spec().mode().onEachNode()) {
+                warnings.addAll(unknownSpreadLabels(after, service));
+            }
             if (service.spec().mode() instanceof Mode.Global && matchesNoNode(after, service)) {
                 warnings.add("service " + service.spec().name()
                         + " runs no task, because no node matches its placement constraints");
             }
         }
         return warnings;
+    }
+
+    private static List<String> unknownSpreadLabels(ClusterState after, PlannedService service) {
+        return service.spec().placement().preferences().stream()
+                .distinct()
+                .filter(label -> after.nodes().values().noneMatch(node -> Constraints.hasLabel(node, label)))
+                .map(label -> "service " + service.spec().name() + ": spreading over " + label
+                        + " has no effect, because no node has that label; correct it, or label the nodes")
+                .toList();
     }
 
     private static boolean matchesNoNode(ClusterState after, PlannedService service) {

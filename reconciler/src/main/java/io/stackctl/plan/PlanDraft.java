@@ -13,6 +13,7 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import java.util.ArrayList;
@@ -138,6 +139,14 @@ final class PlanDraft {
      */
     boolean isStackPlan() {
         return !spec.name().isEmpty();
+    }
+
+    /** The name of the stack, which a service without an owner has only as a label. Empty for a standalone service. */
+    String stackName() {
+        return isStackPlan()
+                ? spec.name()
+                : Owners.name(state, owner)
+                        .orElseGet(() -> spec.services().getFirst().labels().getOrDefault(Namespace.LABEL, ""));
     }
 
     /** Strips the stack prefix from a service name. */

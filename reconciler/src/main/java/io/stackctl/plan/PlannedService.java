@@ -1,6 +1,7 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Optional;
@@ -29,6 +30,13 @@ record PlannedService(Optional<Service> before, Optional<ServiceSpec> liveSpec, 
     /** Whether the service gets a different spec version. */
     boolean changesVersion() {
         return before.isEmpty() || !before.get().version().equals(after.version());
+    }
+
+    /** Whether the service returns to an earlier spec. */
+    boolean rollsBack() {
+        return changesVersion()
+                && after.progress() instanceof Progress.Rolling rolling
+                && rolling.direction() == Progress.Direction.BACK;
     }
 
     boolean replacesTasks() {

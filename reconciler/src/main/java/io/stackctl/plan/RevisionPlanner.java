@@ -14,11 +14,10 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.standby.StandbyRemovals;
-import io.stackctl.storage.BackupRemovals;
 import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,6 +44,7 @@ final class RevisionPlanner {
     private final Birth rolloutStart;
     private final Instant now;
     private final TreeSet<String> keptVolumes = new TreeSet<>();
+    private final List<ServiceSpec> requestedSpecs = new ArrayList<>();
 
     /**
      * {@code rolloutStart} is the Raft log position at which the planned rollouts begin; tasks created earlier do not
@@ -74,6 +74,7 @@ final class RevisionPlanner {
     }
 
     private ServiceSpec keepDrivers(ServiceSpec wanted) {
+        requestedSpecs.add(wanted);
         var spec = VolumeDrivers.keepExisting(draft, wanted);
         VolumeDrivers.dataVolumes(wanted)
                 .filter(volume -> !spec.container().mounts().contains(volume))
@@ -235,10 +236,10 @@ final class RevisionPlanner {
                 context.origin());
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
         var warnings = new ArrayList<>(RollbackWarnings.of(draft, stack, target));
-        warnings.addAll(StandbyRemovals.warnings(state, draft.changes));
-        warnings.addAll(BackupRemovals.warnings(state, draft.changes));
-        warnings.addAll(ServiceWarnings.restoredSecrets(draft));
-        warnings.addAll(OtherStacks.warnings(draft));
+        // Nobody waits for the warnings of an automatic rollback, which is planned during a tick.
+        if (!(context.origin() instanceof RevisionOrigin.AutomaticRollback)) {
+            warnings.addAll(ChangeWarnings.of(draft, state.with(draft.changes), requestedSpecs));
+        }
         warnings.addAll(unrestored);
         KeptLabels.warning(state, target).ifPresent(warnings::add);
         return plan(from, from + 1, warnings);

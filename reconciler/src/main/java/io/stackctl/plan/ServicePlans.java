@@ -87,6 +87,29 @@ public final class ServicePlans {
         return withRelease(runChecks(draft), edit, context);
     }
 
+    /**
+     * All warnings about an accepted change.
+     *
+     * @param requested the spec that was asked for; for a rollback, the previous one
+     * @param partOfDeploy whether the change is one call of a {@link StepwiseDeploy}, which forms its own release
+     */
+    public static List<String> warnings(
+            ClusterState before, ServiceSpec requested, Outcome.Accepted accepted, boolean partOfDeploy) {
+        ClusterState after = before.with(accepted.changes());
+        Service service = accepted.service();
+        Optional<Service> live = before.services().get(service.id());
+        var draft = draft(before, requested, service.stack(), true, automaticContext(before.at()));
+        draft.planned.add(new PlannedService(live, live.map(before::spec), service, after.spec(service)));
+        draft.changes.addAll(accepted.changes());
+        var warnings = new ArrayList<>(
+                partOfDeploy
+                        ? OverriddenChanges.warnings(draft)
+                        : warning(before, accepted).stream().toList());
+        dataLoss(before, accepted).forEach(loss -> warnings.add(loss.message()));
+        warnings.addAll(ChangeWarnings.of(draft, after, List.of(requested)));
+        return warnings;
+    }
+
     /** The warning for a change that becomes part of an unfinished release; empty for any other change. */
     public static Optional<String> warning(ClusterState before, Outcome.Accepted accepted) {
         return Release.of(before, accepted.service())

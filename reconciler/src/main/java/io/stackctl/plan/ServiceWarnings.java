@@ -2,13 +2,16 @@ package io.stackctl.plan;
 
 import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.FileReference;
+import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.spec.project.ProjectLifecycle;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -58,7 +61,8 @@ final class ServiceWarnings {
     }
 
     static List<String> unservedPorts(PlanDraft draft) {
-        return draft.spec().services().stream()
+        return draft.planned.stream()
+                .map(PlannedService::spec)
                 .filter(spec -> spec.ports().stream().anyMatch(ServiceWarnings::isSctpIngress))
                 .map(
                         spec -> "service " + spec.name()
@@ -70,10 +74,58 @@ final class ServiceWarnings {
         return port.protocol() == PortSpec.Protocol.SCTP && port.mode() == PortSpec.PublishMode.INGRESS;
     }
 
-    /** For a rollback. */
+    static List<String> ignoredReplicas(PlanDraft draft) {
+        var warnings = new ArrayList<String>();
+        for (PlannedService service : draft.planned) {
+            ServiceSpec spec = service.spec();
+            if (spec.schedule().isPresent() && spec.mode() instanceof Mode.ReplicatedJob job && job.completions() > 1) {
+                warnings.add("service %s: each run of x-schedule has one task; replicas: %d has no effect"
+                        .formatted(spec.name(), job.completions()));
+            }
+        }
+        return warnings;
+    }
+
+    /**
+     * A variable that is not set where the file is read leaves {@code NAME=} or a bare {@code NAME}. An entry that is
+     * gone altogether was removed on purpose.
+     */
+    static List<String> emptiedVariables(PlanDraft draft) {
+        var warnings = new ArrayList<String>();
+        for (PlannedService service : draft.planned) {
+            if (service.isNew() || !service.changesVersion()) {
+                continue;
+            }
+            SortedSet<String> emptied = variables(service.spec(), false);
+            emptied.retainAll(variables(service.liveSpec().orElseThrow(), true));
+            if (!emptied.isEmpty()) {
+                warnings.add("service " + service.spec().name() + " loses the current value of "
+                        + VolumeWarnings.formatNames(emptied)
+                        + " in its environment; if that is not intended, set the missing variable and deploy again");
+            }
+        }
+        return warnings;
+    }
+
+    /** The names of the variables with a value, or of those without. The last entry of a name counts. */
+    private static SortedSet<String> variables(ServiceSpec spec, boolean withValue) {
+        var names = new TreeSet<String>();
+        for (String entry : spec.container().command().environment()) {
+            String[] parts = entry.split("=", 2);
+            boolean hasValue = parts.length == 2 && !parts[1].isEmpty();
+            if (hasValue == withValue) {
+                names.add(parts[0]);
+            } else {
+                names.remove(parts[0]);
+            }
+        }
+        return names;
+    }
+
     static List<String> restoredSecrets(PlanDraft draft) {
         var names = new TreeSet<String>();
-        for (PlannedService service : draft.planned) {
+        for (PlannedService service :
+                draft.planned.stream().filter(PlannedService::rollsBack).toList()) {
             for (FileReference secret : service.spec().container().secrets()) {
                 if (service.liveSpec()
                         .filter(live -> hasOtherVersion(live, secret))

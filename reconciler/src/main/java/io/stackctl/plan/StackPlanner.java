@@ -11,10 +11,7 @@ import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
 import io.stackctl.release.Transition;
 import io.stackctl.release.run.RunTemplates;
-import io.stackctl.spec.Mode;
 import io.stackctl.spec.StackSpec;
-import io.stackctl.standby.StandbyRemovals;
-import io.stackctl.storage.BackupRemovals;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -98,7 +95,7 @@ public final class StackPlanner {
                     applies ? draft.steps : PendingRestarts.addTo(draft.steps, draft),
                     Drifts.of(draft),
                     new PlacementPreview(List.of(), List.of(), placement.volumes()),
-                    recurringWarnings(draft, after, placement),
+                    warnings(draft, after),
                     withoutRollbackStatus(draft, restarts(draft), applies));
         }
         List<PlanStep> steps = Previews.steps(draft, after);
@@ -112,7 +109,7 @@ public final class StackPlanner {
                 applies ? steps : PendingRestarts.addTo(steps, draft),
                 Drifts.of(draft),
                 placement,
-                Stream.concat(warnings(draft, after, placement).stream(), preDeploys.warnings.stream())
+                Stream.concat(warnings(draft, after).stream(), preDeploys.warnings.stream())
                         .toList(),
                 withoutRollbackStatus(draft, changes, applies),
                 DataLosses.of(draft));
@@ -209,34 +206,13 @@ public final class StackPlanner {
                 .anyMatch(spec -> spec.name().equals(planned.spec().name()));
     }
 
-    private static List<String> warnings(PlanDraft draft, ClusterState after, PlacementPreview placement) {
+    /** Only a deploy declares networks and comes from a directory. All other warnings are common to every path. */
+    private static List<String> warnings(PlanDraft draft, ClusterState after) {
         var warnings = new ArrayList<>(NetworkPlanner.warnings(draft));
-        warnings.addAll(SharedNames.warnings(draft));
-        warnings.addAll(ServiceWarnings.missingRestartPolicies(draft));
+        warnings.addAll(NetworkPlanner.recurringWarnings(draft));
         ServiceWarnings.otherProject(draft).ifPresent(warnings::add);
-        warnings.addAll(StandbyWarnings.of(draft, after));
-        warnings.addAll(StandbyRemovals.warnings(draft.state(), draft.changes));
-        warnings.addAll(BackupRemovals.warnings(draft.state(), draft.changes));
-        warnings.addAll(recurringWarnings(draft, after, placement));
-        return warnings;
-    }
-
-    /** The warnings that are repeated on every deploy, even one that changes nothing. */
-    private static List<String> recurringWarnings(PlanDraft draft, ClusterState after, PlacementPreview placement) {
-        var warnings = new ArrayList<>(NetworkPlanner.recurringWarnings(draft));
-        warnings.addAll(VolumeWarnings.of(draft, after));
-        warnings.addAll(ServiceWarnings.unservedPorts(draft));
-        warnings.addAll(HostAddressWarnings.of(draft));
-        warnings.addAll(PlacementWarnings.of(draft, after));
-        warnings.addAll(ColocationCheck.warnings(draft, after));
-        warnings.addAll(OtherStacks.warnings(draft));
-        warnings.addAll(VolumeSharing.warnings(draft, placement.volumes()));
-        for (var spec : draft.spec().services()) {
-            if (spec.schedule().isPresent() && spec.mode() instanceof Mode.ReplicatedJob job && job.completions() > 1) {
-                warnings.add("service %s: each run of x-schedule has one task; replicas: %d has no effect"
-                        .formatted(spec.name(), job.completions()));
-            }
-        }
+        warnings.addAll(OverriddenChanges.warnings(draft));
+        warnings.addAll(ChangeWarnings.of(draft, after, draft.spec().services()));
         return warnings;
     }
 

@@ -1,13 +1,19 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeReasons;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Warns about node-local volumes that may not behave as the compose file suggests: tasks on different nodes use
@@ -16,36 +22,68 @@ import java.util.TreeSet;
 final class VolumeSharing {
     private VolumeSharing() {}
 
-    static List<String> warnings(PlanDraft draft, List<PlacementPreview.Volume> volumes) {
+    static List<String> warnings(PlanDraft draft, ClusterState planned) {
         var warnings = new ArrayList<String>();
-        var users = new TreeMap<String, SortedSet<String>>();
-        for (var planned : draft.planned) {
-            var mounts = VolumeMount.of(planned.spec()).stream()
-                    .filter(VolumeMount::pinsToNode)
-                    .toList();
-            mounts.forEach(mount -> users.computeIfAbsent(mount.name(), _ -> new TreeSet<>())
-                    .add(planned.spec().name()));
-            if (planned.changesVersion() && updatesStartFirst(planned.spec())) {
-                mounts.stream()
+        var names = new TreeSet<String>();
+        for (var service : draft.planned) {
+            localMounts(service.spec()).forEach(mount -> names.add(mount.name()));
+            if (service.changesVersion() && updatesStartFirst(service.spec())) {
+                localMounts(service.spec())
                         .filter(mount ->
                                 !mount.readOnly() && draft.state().settings().locatesVolumes())
                         .findFirst()
                         .ifPresent(mount ->
-                                warnings.add(twoWritersWarning(planned.spec().name(), mount.name())));
+                                warnings.add(twoWritersWarning(service.spec().name(), mount.name())));
             }
         }
-        for (var volume : volumes) {
-            var nodes = new TreeSet<>(volume.nodes());
-            nodes.addAll(volume.newNodes());
-            var services = users.getOrDefault(volume.name(), new TreeSet<>());
-            if (nodes.size() > 1 && (services.size() > 1 || !volume.newNodes().isEmpty())) {
-                warnings.add("volume " + volume.name() + " is local to each node: the tasks of "
+        if (!names.isEmpty()) {
+            warnings.addAll(separateCopies(draft, VolumeCheck.withoutPruned(draft, planned), names));
+        }
+        return warnings;
+    }
+
+    private static List<String> separateCopies(PlanDraft draft, ClusterState after, SortedSet<String> names) {
+        var warnings = new ArrayList<String>();
+        ClusterState placed = NewVolumeCopies.record(draft, after);
+        var users = users(draft, after);
+        for (String name : names) {
+            SortedSet<NodeId> nodes = nodes(placed, name);
+            var services = users.getOrDefault(name, new TreeSet<>());
+            if (nodes.size() > 1 && (services.size() > 1 || !nodes(after, name).containsAll(nodes))) {
+                var hostnames = new TreeSet<String>();
+                nodes.forEach(node -> hostnames.add(VolumeReasons.name(after, node)));
+                warnings.add("volume " + name + " is local to each node: the tasks of "
                         + VolumeWarnings.formatNames(services)
-                        + " use separate copies on " + VolumeWarnings.formatNames(nodes)
+                        + " use separate copies on " + VolumeWarnings.formatNames(hostnames)
                         + ". To share the data, constrain them to one node or use a volume driver for shared storage");
             }
         }
         return warnings;
+    }
+
+    /** The services of the stack by the volumes that they mount, whether or not the plan includes them. */
+    private static SortedMap<String, SortedSet<String>> users(PlanDraft draft, ClusterState after) {
+        var users = new TreeMap<String, SortedSet<String>>();
+        String stack = draft.stackName();
+        Stream<ServiceSpec> siblings = Owners.services(after)
+                .filter(service -> service.stack().isPresent() && !service.preDeploy())
+                .filter(service -> Owners.name(after, service.stack()).equals(Optional.of(stack)))
+                .flatMap(service -> after.specs().get(service.spec()).stream());
+        Stream.concat(draft.planned.stream().map(PlannedService::spec), siblings)
+                .forEach(spec -> localMounts(spec)
+                        .forEach(mount -> users.computeIfAbsent(mount.name(), _ -> new TreeSet<>())
+                                .add(spec.name())));
+        return users;
+    }
+
+    private static Stream<VolumeMount> localMounts(ServiceSpec spec) {
+        return VolumeMount.of(spec).stream().filter(VolumeMount::pinsToNode);
+    }
+
+    private static SortedSet<NodeId> nodes(ClusterState state, String volume) {
+        var nodes = new TreeSet<NodeId>();
+        state.volumes().get(volume).ifPresent(found -> nodes.addAll(found.nodes()));
+        return nodes;
     }
 
     /** Whether an update runs the old and the new task of a slot at the same time. */

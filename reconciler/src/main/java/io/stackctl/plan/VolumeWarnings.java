@@ -41,9 +41,9 @@ final class VolumeWarnings {
         this.after = after;
     }
 
-    static List<String> of(PlanDraft draft, ClusterState after) {
+    static List<String> of(PlanDraft draft, ClusterState after, List<ServiceSpec> requested) {
         var warnings = new VolumeWarnings(draft, after);
-        var texts = new ArrayList<String>(warnings.driverConflicts());
+        var texts = new ArrayList<String>(warnings.driverConflicts(requested));
         texts.addAll(warnings.optionConflicts());
         texts.addAll(warnings.sharedStorageConflicts());
         draft.planned.stream()
@@ -66,6 +66,9 @@ final class VolumeWarnings {
         for (PlannedService planned : draft.planned) {
             VolumeMount.of(planned.spec()).forEach(mount -> mounted.add(mount.name()));
         }
+        if (mounted.isEmpty()) {
+            return List.of();
+        }
         var sharedStorage = new SharedStorage(after);
         List<String> texts = new ArrayList<>();
         for (String name : mounted) {
@@ -75,9 +78,9 @@ final class VolumeWarnings {
     }
 
     /** Reports volumes that are local although the file describes shared storage, or the reverse. */
-    private List<String> driverConflicts() {
+    private List<String> driverConflicts(List<ServiceSpec> requested) {
         var texts = new TreeMap<String, String>();
-        for (ServiceSpec spec : draft.spec().services()) {
+        for (ServiceSpec spec : requested) {
             for (MountSpec.Volume volume : VolumeDrivers.dataVolumes(spec).toList()) {
                 driverConflict(spec, volume)
                         .ifPresent(text -> texts.putIfAbsent(volume.name().orElseThrow(), text));
@@ -178,8 +181,8 @@ final class VolumeWarnings {
     private static String conflictWarning(
             String volume, SortedSet<String> services, SortedSet<String> nodes, SortedSet<String> differences) {
         return "volume " + volume + " already exists on " + formatNames(nodes)
-                + " with options that differ from the compose file (" + String.join(", ", differences)
-                + "), and Docker does not update existing volumes. Rename the volume in the file, or recreate "
+                + " with options that differ from the requested ones (" + String.join(", ", differences)
+                + "), and Docker does not update existing volumes. Give the volume another name, or recreate "
                 + "it and lose its data: run stackctl stop " + String.join(" ", services) + ", stackctl service rm "
                 + String.join(" ", services)
                 + ", then stackctl volume rm --all " + volume + ", and deploy again";

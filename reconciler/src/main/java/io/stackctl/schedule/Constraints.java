@@ -89,6 +89,11 @@ public final class Constraints {
         return Optional.empty();
     }
 
+    /** Whether the node has a value for a descriptor such as {@code node.labels.zone}. False if it names no label. */
+    public static boolean hasLabel(Node node, String descriptor) {
+        return label(descriptor).filter(reader -> !reader.apply(node).isEmpty()).isPresent();
+    }
+
     private static String labelValue(SortedMap<String, String> labels, String name) {
         return labels.getOrDefault(name, "");
     }

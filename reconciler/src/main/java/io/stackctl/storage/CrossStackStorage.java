@@ -1,9 +1,7 @@
 package io.stackctl.storage;
 
-import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.OwningStack;
-import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
@@ -76,13 +74,6 @@ public final class CrossStackStorage {
     public CrossStackStorage(ClusterState state, String stack, Collection<ServiceSpec> specs) {
         this.planned = specs.stream().flatMap(spec -> uses(stack, spec)).toList();
         this.existing = planned.isEmpty() ? List.of() : uses(state);
-    }
-
-    /** The warnings for one service, as {@code changes} leave it. */
-    public static List<String> warnings(ClusterState before, Service service, List<Change> changes) {
-        ClusterState after = before.with(changes);
-        List<ServiceSpec> specs = after.specs().get(service.spec()).stream().toList();
-        return new CrossStackStorage(after, OwningStack.of(after, service), specs).warnings();
     }
 
     /** The evident second instances, except on volumes that the stack already mounts. */

@@ -9,7 +9,6 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
-import io.stackctl.storage.CrossStackStorage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,7 +95,11 @@ class OtherStacksTest {
                         List.of(new Refusal.SecondWriter("preview_db", "prod/prod_db", "volume data"))));
 
         var accepted = (ServicePlans.Outcome.Accepted) create(true);
-        assertThat(CrossStackStorage.warnings(cluster.state(), accepted.service(), accepted.changes()))
+        assertThat(ServicePlans.warnings(
+                        cluster.state(),
+                        cluster.state().with(accepted.changes()).spec(accepted.service()),
+                        accepted,
+                        true))
                 .singleElement()
                 .asString()
                 .startsWith(WARNING);

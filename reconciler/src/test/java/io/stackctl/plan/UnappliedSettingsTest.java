@@ -184,7 +184,10 @@ class UnappliedSettingsTest {
     void newPreferencesAreReportedOnce() {
         run(WEB);
         var spread = WEB.withPlacement(new Placement(List.of(), List.of("node.labels.zone"), 0, List.of()));
-        assertThat(deploy(spread).warnings()).singleElement().asString().contains("only to new tasks");
+        assertThat(deploy(spread).warnings())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("only to new tasks"),
+                        second -> assertThat(second).contains("no node has that label"));
         assertThat(deploy(spread).warnings()).isEmpty();
     }
 

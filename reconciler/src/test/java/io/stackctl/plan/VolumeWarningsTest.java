@@ -32,7 +32,7 @@ class VolumeWarningsTest {
                 .singleElement()
                 .satisfies(text -> assertThat(text)
                         .startsWith(
-                                "volume demo_data already exists on node-a with options that differ from the compose file (o, type)")
+                                "volume demo_data already exists on node-a with options that differ from the requested ones (o, type)")
                         .contains("stackctl service rm demo_db", "stackctl volume rm --all demo_data")
                         .doesNotContain("hush"));
 

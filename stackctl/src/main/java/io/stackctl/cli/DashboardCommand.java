@@ -66,8 +66,13 @@ final class DashboardCommand implements Callable<Integer> {
     /** Runs a command with the same connection options as the dashboard. */
     private CommandRunner.Result run(List<String> line) {
         var output = new ByteArrayOutputStream();
-        var stream = new PrintStream(output, true, StandardCharsets.UTF_8);
-        var terminal = new Terminal(stream, stream, InputStream.nullInputStream(), false, false);
+        var notices = new ByteArrayOutputStream();
+        var terminal = new Terminal(
+                new PrintStream(output, true, StandardCharsets.UTF_8),
+                new PrintStream(notices, true, StandardCharsets.UTF_8),
+                InputStream.nullInputStream(),
+                false,
+                false);
         var options = new GlobalOptions();
         options.host = context.globals().host;
         options.context = context.globals().context;
@@ -75,6 +80,7 @@ final class DashboardCommand implements Callable<Integer> {
         var childContext =
                 new CommandContext(terminal, context.environment(), context.clock(), context.connector(), options);
         int code = Stackctl.run(childContext, line.toArray(String[]::new));
-        return new CommandRunner.Result(code, output.toString(StandardCharsets.UTF_8));
+        return new CommandRunner.Result(
+                code, output.toString(StandardCharsets.UTF_8), notices.toString(StandardCharsets.UTF_8));
     }
 }

@@ -268,9 +268,12 @@ public final class Operator {
         }
         var done = handlers.query(
                 handlers.update(live, update.port() == 0 ? spec : AlteredRecords.withPort(spec, update.port()), false));
-        done.ifPresent(reply -> model(update.stack())
-                .updated(live, update.image(), !RequestReader.warnings(reply).isEmpty()));
+        done.ifPresent(reply -> model(update.stack()).updated(live, update.image(), joinsRelease(reply)));
         return done.isPresent();
+    }
+
+    private static boolean joinsRelease(ServiceRequests.Result reply) {
+        return RequestReader.warnings(reply).stream().anyMatch(text -> text.contains("this change joins it"));
     }
 
     private boolean rollback(String stack, Service live) {
@@ -281,11 +284,7 @@ public final class Operator {
             writers.requested(
                     state, List.of(state.spec(state.services().get(live.id()).orElseThrow())));
         });
-        done.ifPresent(reply -> model(stack)
-                .serviceRolledBack(
-                        live,
-                        RequestReader.warnings(reply).stream()
-                                .anyMatch(text -> text.contains("this change joins it"))));
+        done.ifPresent(reply -> model(stack).serviceRolledBack(live, joinsRelease(reply)));
         return done.isPresent();
     }
 

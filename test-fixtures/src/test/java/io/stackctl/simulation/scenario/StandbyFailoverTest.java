@@ -710,7 +710,7 @@ class StandbyFailoverTest {
         assertThat(rollbackWarnings()).singleElement().asString().contains("a_data loses its standby");
 
         steps.deploy(MANUAL);
-        assertThat(rollbackWarnings()).isEmpty();
+        assertThat(rollbackWarnings()).singleElement().asString().contains("a_data is copied to a standby");
     }
 
     private List<String> rollbackWarnings() {

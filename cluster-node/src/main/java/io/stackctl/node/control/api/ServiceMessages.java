@@ -67,6 +67,7 @@ final class ServiceMessages {
                 resolved.spec(),
                 message.getOptions().getStart(),
                 message.getOptions().getRecordUnchanged(),
+                !message.getPartOfStack().isEmpty(),
                 message.getOptions().getAllowPending(),
                 registryCredentials.encryptedCredentials(List.of(resolved.spec())));
         return new Decoded<>(request, resolved.unchecked().withWarnings(registryCredentials.warnings()));

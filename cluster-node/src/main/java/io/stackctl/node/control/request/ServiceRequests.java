@@ -19,9 +19,6 @@ import io.stackctl.plan.ServicePlans;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.standby.StandbyRemovals;
-import io.stackctl.storage.BackupRemovals;
-import io.stackctl.storage.CrossStackStorage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +67,7 @@ public final class ServiceRequests {
                     ServicePlans.create(state, spec, allowPending, planContext(context)),
                     state,
                     Optional.of(spec),
+                    false,
                     logins);
         }
 
@@ -81,7 +79,7 @@ public final class ServiceRequests {
 
     /**
      * Updates a service. With {@code recordNoOp}, an update that changes nothing still replaces the previous spec;
-     * see {@link #recordNoOpUpdate}.
+     * see {@link #recordNoOpUpdate}. {@code partOfDeploy} is set for a call of {@code docker stack deploy}.
      */
     public record Update(
             RequestId id,
@@ -90,6 +88,7 @@ public final class ServiceRequests {
             ServiceSpec spec,
             boolean start,
             boolean recordNoOp,
+            boolean partOfDeploy,
             boolean allowPending,
             SortedMap<String, SortedMap<String, SealedLogin>> logins)
             implements Request<Result> {
@@ -111,7 +110,7 @@ public final class ServiceRequests {
             var outcome = start && live.get().stopped()
                     ? ServicePlans.updateAndStart(state, live.get(), basedOn, spec, allowPending, planContext)
                     : ServicePlans.update(state, live.get(), basedOn, spec, allowPending, planContext);
-            return planned(recordNoOpUpdate(live.get(), outcome), state, Optional.of(spec), logins);
+            return planned(recordNoOpUpdate(live.get(), outcome), state, Optional.of(spec), partOfDeploy, logins);
         }
 
         /**
@@ -153,6 +152,7 @@ public final class ServiceRequests {
                             ServicePlans.rollback(state, live, planContext(context)),
                             state,
                             live.previous().flatMap(version -> state.specs().get(new SpecKey(live.id(), version))),
+                            false,
                             Immutable.emptyMap()))
                     .orElseGet(() -> unknownServiceRefusal(state, nameOrId));
         }
@@ -204,18 +204,13 @@ public final class ServiceRequests {
             ServicePlans.Outcome outcome,
             ClusterState before,
             Optional<ServiceSpec> requested,
+            boolean partOfDeploy,
             SortedMap<String, SortedMap<String, SealedLogin>> logins) {
         return switch (outcome) {
             case ServicePlans.Outcome.Refused(var reasons) ->
                 new Request.Planned.Refused<>(PlanRefusals.refusal(reasons));
             case ServicePlans.Outcome.Accepted accepted -> {
-                var warnings = new ArrayList<String>();
-                ServicePlans.warning(before, accepted).ifPresent(warnings::add);
-                ServicePlans.dataLoss(before, accepted).forEach(loss -> warnings.add(loss.message()));
-                requested.ifPresent(spec -> warnings.addAll(KeptDrivers.warnings(before, spec, accepted)));
-                warnings.addAll(CrossStackStorage.warnings(before, accepted.service(), accepted.changes()));
-                warnings.addAll(StandbyRemovals.warnings(before, accepted.changes()));
-                warnings.addAll(BackupRemovals.warnings(before, accepted.changes()));
+                var warnings = ServicePlans.warnings(before, requested.orElseThrow(), accepted, partOfDeploy);
                 yield new Request.Planned.Accepted<>(
                         LoginChanges.addTo(before, accepted.changes(), logins),
                         revision -> new Result(

@@ -117,7 +117,7 @@ public final class ControlChanges implements Changes {
     }
 
     @Override
-    public String createService(ServiceSpec spec, Optional<String> credentials, Optional<String> stack)
+    public CreatedService createService(ServiceSpec spec, Optional<String> credentials, Optional<String> stack)
             throws ApiException, InterruptedException {
         var request = CreateServiceRequest.newBuilder()
                 .setRequestId(newRequestId())
@@ -125,8 +125,8 @@ public final class ControlChanges implements Changes {
                 .setSpec(SpecCodec.toMessage(spec))
                 .setOptions(options(spec, credentials))
                 .build();
-        return call(control -> control.createService(request), Refusals::ofSpec, Duration.ZERO)
-                .getId();
+        var reply = call(control -> control.createService(request), Refusals::ofSpec, Duration.ZERO);
+        return new CreatedService(reply.getId(), reply.getWarningsList());
     }
 
     @Override

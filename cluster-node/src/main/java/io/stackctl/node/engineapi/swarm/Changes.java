@@ -14,13 +14,16 @@ import java.util.SortedMap;
  * the reason.
  */
 public interface Changes {
+    /** The ID of a new service, and the warnings for the client. */
+    record CreatedService(String id, List<String> warnings) {}
+
     /**
      * Creates a service and returns its ID.
      *
      * @param credentials the registry credentials for its image, as the client sent them
      * @param stack the stack that is being deployed one API call at a time; the same applies to the methods below
      */
-    String createService(ServiceSpec spec, Optional<String> credentials, Optional<String> stack)
+    CreatedService createService(ServiceSpec spec, Optional<String> credentials, Optional<String> stack)
             throws ApiException, InterruptedException;
 
     /**

@@ -59,8 +59,12 @@ final class ServiceWrites implements SwarmEndpoints.Group {
         var name = "service-" + UUID.randomUUID().toString().substring(0, 8);
         var spec = read(body, NewService.of(name, "none"), state);
         rejectNameInOtherCase(spec.name(), ServiceReads.all(state).map(Service::name));
-        var id = changes.createService(spec, credentials(request), StackLabel.of(spec.labels()));
-        return response(201, new Fields().text("ID", id), body.warnings());
+        var created = changes.createService(spec, credentials(request), StackLabel.of(spec.labels()));
+        return response(
+                201,
+                new Fields().text("ID", created.id()),
+                Stream.concat(body.warnings().stream(), created.warnings().stream())
+                        .toList());
     }
 
     /** Such services would share one DNS name. The leader refuses an identical name. */
@@ -127,12 +131,8 @@ final class ServiceWrites implements SwarmEndpoints.Group {
             var wanted = staysStopped ? spec.withMode(running.mode()) : spec;
             var updateWarnings = changes.updateService(
                     service.id().value(), version, wanted, !staysStopped, credentials(request), stack);
-            // Omit the leader's warnings for docker stack deploy. Its API calls form their own release, so the warning
-            // about joining an unfinished release does not apply.
-            warnings = stack.isEmpty()
-                    ? Stream.concat(submitted.warnings().stream(), updateWarnings.stream())
-                            .toList()
-                    : submitted.warnings();
+            warnings = Stream.concat(submitted.warnings().stream(), updateWarnings.stream())
+                    .toList();
         }
         return response(200, new Fields(), warnings);
     }

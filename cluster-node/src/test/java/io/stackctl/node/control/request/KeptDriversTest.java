@@ -27,7 +27,7 @@ class KeptDriversTest {
         assertThat(warnings(WITH_LOCAL_DATA, NFS))
                 .singleElement()
                 .asString()
-                .startsWith("volume data already exists with another driver")
+                .startsWith("volume data already exists on ")
                 .doesNotContain("hush");
     }
 
@@ -49,7 +49,7 @@ class KeptDriversTest {
         var plain = SpecBuilder.service("db").build();
         var spec = plain.withContainer(plain.container().withMounts(List.of(volume)));
         var context = new PlanContext(Instant.EPOCH, () -> "id", "", "", Optional.empty());
-        return KeptDrivers.warnings(
-                state, spec, (ServicePlans.Outcome.Accepted) ServicePlans.create(state, spec, true, context));
+        return ServicePlans.warnings(
+                state, spec, (ServicePlans.Outcome.Accepted) ServicePlans.create(state, spec, true, context), false);
     }
 }

@@ -47,8 +47,8 @@ public final class DashboardServer implements AutoCloseable {
 
     /** Runs a stackctl command line on behalf of the user. */
     public interface CommandRunner {
-        /** The exit code and the complete output of a command. */
-        record Result(int code, String text) {}
+        /** The exit code of a command, and what it wrote to stdout and to stderr. */
+        record Result(int code, String output, String notices) {}
 
         Result run(List<String> line);
     }
@@ -232,7 +232,8 @@ public final class DashboardServer implements AutoCloseable {
                 exchange,
                 new Fields()
                         .put("code", Value.of(result.code()))
-                        .put("text", Value.of(result.text()))
+                        .put("text", Value.of(result.output() + result.notices()))
+                        .put("notices", Value.of(result.notices()))
                         .value());
     }
 

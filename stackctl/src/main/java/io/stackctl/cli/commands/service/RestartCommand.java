@@ -95,12 +95,6 @@ public final class RestartCommand implements Callable<Integer>, ProjectCommand {
                             spec, false, false, new TreeMap<>(), live.service().stopped())));
             context.printLine("Restarting service " + name);
         }
-        for (var result : results) {
-            ExitCode code = new ServiceWait(context, client, wait).run("restart", result);
-            if (code != ExitCode.SUCCESS) {
-                return code;
-            }
-        }
-        return ExitCode.SUCCESS;
+        return new ServiceWait(context, client, wait).runAll("restart", results);
     }
 }

@@ -6,7 +6,6 @@ import io.stackctl.cli.client.Responses.ServiceChangeResult;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
-import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.wait.AwaitedService;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.spec.Mode;
@@ -51,15 +50,10 @@ public final class ScaleServicesCommand implements Callable<Integer> {
                 scaled.add(scale(client, LocalProject.service(context, client, target.getKey()), target.getValue()));
                 context.printLine(target.getKey() + " scaled to " + target.getValue());
             }
-            var serviceWait = new ServiceWait(context, client, wait);
-            for (var changed : scaled) {
-                var code = serviceWait.run(AwaitedService.SCALING, changed);
-                if (code != ExitCode.SUCCESS) {
-                    return code.number();
-                }
-            }
+            return new ServiceWait(context, client, wait)
+                    .runAll(AwaitedService.SCALING, scaled)
+                    .number();
         }
-        return ExitCode.SUCCESS.number();
     }
 
     private SequencedMap<String, Integer> parseTargets() throws CommandException {

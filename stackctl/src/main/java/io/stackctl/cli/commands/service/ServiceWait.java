@@ -9,6 +9,7 @@ import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.wait.AwaitedService;
 import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
+import java.util.List;
 
 /** Waits for a service to converge after it was created or updated. */
 final class ServiceWait {
@@ -29,8 +30,29 @@ final class ServiceWait {
 
     ExitCode run(String verb, ServiceChangeResult changed, Expectation expected)
             throws ClusterException, InterruptedException {
+        printWarnings(changed);
+        return await(verb, changed, expected);
+    }
+
+    /** Stops at the first service that fails. All are already changed, so all their warnings come first. */
+    ExitCode runAll(String verb, List<ServiceChangeResult> changes) throws ClusterException, InterruptedException {
+        changes.forEach(this::printWarnings);
+        for (var changed : changes) {
+            ExitCode code = await(verb, changed, Expectation.of(changed));
+            if (code != ExitCode.SUCCESS) {
+                return code;
+            }
+        }
+        return ExitCode.SUCCESS;
+    }
+
+    private void printWarnings(ServiceChangeResult changed) {
         context.terminal().flush();
         changed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
+    }
+
+    private ExitCode await(String verb, ServiceChangeResult changed, Expectation expected)
+            throws ClusterException, InterruptedException {
         if (options.detach) {
             return ExitCode.SUCCESS;
         }

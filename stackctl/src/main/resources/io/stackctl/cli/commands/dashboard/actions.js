@@ -86,6 +86,8 @@ export function Actions({ children }) {
   const [action, setAction] = useState();
   const [notice, setNotice] = useState();
   useEffect(() => {
+    // Warnings stay until they are dismissed.
+    if (notice?.details) return undefined;
     const timer = setTimeout(setNotice, NOTICE_MILLIS);
     return () => clearTimeout(timer);
   }, [notice]);
@@ -95,8 +97,10 @@ export function Actions({ children }) {
   };
   return h(ActionContext.Provider, { value: open },
     children,
-    action && h(Confirmation, { action, onDone: text => setNotice({ text }), onClose: () => setAction() }),
-    h('div.notices', { role: 'status' }, notice && h('p.notice', notice.text)));
+    action && h(Confirmation, { action, onDone: (text, details) => setNotice({ text, details }), onClose: () => setAction() }),
+    h('div.notices', { role: 'status' }, notice && h('p.notice', notice.text),
+      notice?.details ? h('div.notice.details', h('pre', notice.details),
+        h('button', { type: 'button', onClick: () => setNotice() }, 'Dismiss')) : null));
 }
 
 function replicasError(text) {
@@ -123,12 +127,12 @@ function Confirmation({ action, onDone, onClose }) {
     const request = scales ? { ...action.request, number: Number(replicas) } : action.request;
     setRunning(true);
     setError('');
-    const failure = await post(request);
+    const { failure, notices } = await post(request);
     setRunning(false);
     setError(failure);
     if (!failure) dialog.current?.close();
     // A browser may close the dialog on a repeated Escape, and the error must not be lost with it.
-    if (!failure || !dialog.current) onDone(failure || action.done(request.number));
+    if (!failure || !dialog.current) onDone(failure || action.done(request.number), notices);
   }
 
   return h('dialog', { ref: dialog, 'aria-labelledby': 'dialog-title', onClose, onCancel: event => running && event.preventDefault() },

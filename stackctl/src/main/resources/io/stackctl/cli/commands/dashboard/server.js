@@ -54,13 +54,14 @@ export function useQuery(path, parameters = {}, { every, version } = {}) {
   return result.url === url ? result : {};
 }
 
-/** Runs an action. Returns the error message, or an empty string if the cluster accepted it. */
+/** Runs an action. Returns `failure`, which is empty if the cluster accepted it, and the command's `notices`, such as warnings. */
 export async function post(parameters) {
   try {
     const response = await fetch(`do?${new URLSearchParams(parameters)}`, { method: 'POST', headers: { 'X-Stackctl': 'page' } });
     const result = response.ok ? await response.json() : { code: 1, text: await response.text() };
-    return result.code === 0 ? '' : result.text.trim() || `The command exited with code ${result.code}.`;
+    if (result.code === 0) return { failure: '', notices: result.notices.trim() };
+    return { failure: result.text.trim() || `The command exited with code ${result.code}.` };
   } catch {
-    return NOT_RESPONDING;
+    return { failure: NOT_RESPONDING };
   }
 }

@@ -2,6 +2,7 @@ package io.stackctl.cli.commands.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cli.ProcessRun;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -110,6 +111,22 @@ class DashboardTest {
                     .contains("\"code\":0");
             awaitEvent(events, data -> data.contains("\"replicas\":\"3/3\"") && data.contains("\"demo_web.3\""));
         }
+    }
+
+    @Test
+    void anActionPassesOnTheWarningsOfItsCommand() throws Exception {
+        var spread = ProcessRun.of(
+                dashboard.cluster(),
+                "service",
+                "update",
+                "-d",
+                "--placement-pref-add",
+                "spread=node.labels.zoen",
+                "demo_web");
+        assertThat(spread.err()).contains("WARNING: service demo_web: spreading over node.labels.zoen");
+
+        assertThat(query("POST", own("do?what=scale&name=demo_web&number=3"), "X-Stackctl: page"))
+                .contains("\"code\":0", "\"notices\":\"WARNING: service demo_web: spreading over node.labels.zoen");
     }
 
     @Test
