@@ -191,7 +191,10 @@ class IgnoredExtensionsTest {
             assertThat(found.warnings())
                     .extracting(IgnoredExtensionsTest::position)
                     .containsExactlyInAnyOrder(
-                            "compose.yaml:3:3", "override.yaml:3:5", "/work/base.yaml:4:5", "/work/included.yaml:3:5");
+                            "compose.yaml:3:3",
+                            "override.yaml:3:5",
+                            MemoryFiles.DIRECTORY + "/base.yaml:4:5",
+                            MemoryFiles.DIRECTORY + "/included.yaml:3:5");
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** Files of a directory {@code /work} that exist in memory only. */
 public final class MemoryFiles implements Files {
-    private static final String DIRECTORY = "/work";
+    static final String DIRECTORY = "/work";
 
     private final Map<String, String> texts;
 
