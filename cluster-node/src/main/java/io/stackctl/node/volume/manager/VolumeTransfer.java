@@ -332,9 +332,7 @@ record VolumeTransfer(
             lease.begin(Optional.of(from), target.nonEmptyVolumes());
             var sourceAfterStop = NodeCopies.query(state, nodes, from, volumes, false, lease);
             for (var name : volumes) {
-                if (!sourceAfterStop.found().containsKey(name)
-                        && !target.nonEmptyVolumes().contains(name)) {
-                    // Its task was placed but never started, so only the location moves.
+                if (movesOnlyLocation(name, source, sourceAfterStop, target)) {
                     continue;
                 }
                 client.reportStep("Copying " + name + " from " + source.hostname() + " to " + target.hostname());
@@ -370,6 +368,13 @@ record VolumeTransfer(
         } finally {
             writers.forEach(NodeCall::close);
         }
+    }
+
+    /** True for a volume whose task was placed but never started. One that has disappeared must fail the move instead. */
+    static boolean movesOnlyLocation(String name, NodeCopies source, NodeCopies sourceAfterStop, NodeCopies target) {
+        return !source.found().containsKey(name)
+                && !sourceAfterStop.found().containsKey(name)
+                && !target.nonEmptyVolumes().contains(name);
     }
 
     /**
