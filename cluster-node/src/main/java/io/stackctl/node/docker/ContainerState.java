@@ -23,6 +23,7 @@ import java.util.SortedMap;
  * @param addresses its addresses on all networks; absent unless it has a process
  * @param anonymousVolumes the names of its anonymous volumes by path, including those that the next task of the service
  *     reuses
+ * @param stopSignal the signal that stops it, from its spec or its image
  */
 public record ContainerState(
         String container,
@@ -41,7 +42,8 @@ public record ContainerState(
         String image,
         boolean paused,
         Optional<Set<Ipv4Address>> addresses,
-        SortedMap<String, String> anonymousVolumes) {
+        SortedMap<String, String> anonymousVolumes,
+        Optional<String> stopSignal) {
     /** A container's lifecycle state. */
     public enum Condition {
         CREATED,
@@ -101,7 +103,8 @@ public record ContainerState(
                 "",
                 false,
                 Optional.empty(),
-                Immutable.emptyMap());
+                Immutable.emptyMap(),
+                Optional.empty());
     }
 
     public Optional<String> label(String key) {

@@ -95,27 +95,27 @@ public final class LeaseGuards {
     /** Starts or ends the task's guard to match its container. A created container may be starting, so it keeps its guard. */
     public void update(TaskAssignment task, Optional<ContainerState> container) {
         switch (container.map(ContainerState::condition).orElse(ContainerState.Condition.DEAD)) {
-            case RUNNING -> guard(task, container.orElseThrow().container());
+            case RUNNING -> guard(task, container.orElseThrow());
             case EXITED, DEAD -> release(task.key());
             case CREATED -> {}
         }
     }
 
     /** Ensures that a task with a lease has a guard, which replaces that of an earlier daemon. */
-    public void guard(TaskAssignment task, String container) {
+    public void guard(TaskAssignment task, ContainerState container) {
         var lease = task.spec().pace().lease();
-        if (lease.isEmpty() || !CONTAINER_ID.matcher(container).matches()) {
+        if (lease.isEmpty() || !CONTAINER_ID.matcher(container.container()).matches()) {
             release(task.key());
             return;
         }
-        String signal = task.spec().container().stopSignal().orElse("TERM");
+        String signal = container.stopSignal().orElse("TERM");
         var command = List.of(
                 "setsid",
                 "sh",
                 "-c",
                 "eval \"$GUARD\"", // Keeps the script out of process lists.
                 "stackctl-lease-guard",
-                container,
+                container.container(),
                 Long.toString(lease.get().time().toMillis()),
                 signal.toUpperCase(Locale.ROOT).replaceAll("^SIG|[^A-Z0-9+-]", ""),
                 pidFile(task.key()).toString(),

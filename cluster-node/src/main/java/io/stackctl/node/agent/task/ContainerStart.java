@@ -56,7 +56,7 @@ final class ContainerStart {
             permit.get().close();
             return;
         }
-        context.leases().guards().guard(task, container.container());
+        context.leases().guards().guard(task, container);
         outage.startRequested();
         neverRan = false;
         try {

@@ -71,7 +71,8 @@ public final class ContainerReader {
                 state.path("Pid").asLong(0) > 0
                         ? Optional.of(addresses(json.path("NetworkSettings").path("Networks")))
                         : Optional.empty(),
-                anonymousVolumes(json));
+                anonymousVolumes(json),
+                text(json.path("Config").path("StopSignal")));
     }
 
     /** A volume that the spec names is not anonymous, even if the engine once generated its name. */

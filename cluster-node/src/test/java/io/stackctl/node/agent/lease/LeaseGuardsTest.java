@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.process.BootClock;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.container.ContainerReader;
+import io.stackctl.node.docker.http.EngineHttp;
 import io.stackctl.view.TaskAssignment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +29,7 @@ class LeaseGuardsTest {
     private static final TaskAssignment TASK =
             task("db").lease(Duration.ofSeconds(20)).build();
     private static final int TERMINATED = 143;
+    private static final int ENDED_BY_USR1 = 138;
     private static final int KILLED = 137;
 
     @TempDir
@@ -54,7 +58,7 @@ class LeaseGuardsTest {
         Process main = runIn(CONTAINER, 1);
         Process child = runIn(CONTAINER, main.pid());
         Process bystander = runIn(OTHER_CONTAINER, 1);
-        leases.guards().guard(TASK, CONTAINER);
+        leases.guards().guard(TASK, running(""));
 
         setUptime(120);
         assertThat(awaitExit(main)).isEqualTo(TERMINATED);
@@ -72,13 +76,13 @@ class LeaseGuardsTest {
     @Test
     void aRestartedDaemonReplacesTheGuardAndStopsNothing() throws Exception {
         Process main = runIn(CONTAINER, 1);
-        leases.guards().guard(TASK, CONTAINER);
+        leases.guards().guard(TASK, running(""));
         ProcessHandle first = awaitSleepingGuard();
 
         Leases restarted = startDaemon();
         restarted.renew(Duration.ofSeconds(102));
         setUptime(121);
-        restarted.guards().guard(TASK, CONTAINER);
+        restarted.guards().guard(TASK, running(""));
         Await.until("the first guard has ended", () -> !first.isAlive());
         awaitSleepingGuard();
         assertThat(restarted.hasExpired(TASK.key())).isFalse();
@@ -94,7 +98,7 @@ class LeaseGuardsTest {
         Files.createDirectory(directory.resolve("lease.new"));
         setUptime(219);
         leases.renew(Duration.ofSeconds(200));
-        leases.guards().guard(TASK, CONTAINER);
+        leases.guards().guard(TASK, running(""));
         awaitSleepingGuard();
         assertThat(leases.hasExpired(TASK.key())).isFalse();
 
@@ -118,7 +122,7 @@ class LeaseGuardsTest {
 
         leases.renew(Duration.ofSeconds(190));
         leases.renew(Duration.ofSeconds(200));
-        leases.guards().guard(TASK, CONTAINER);
+        leases.guards().guard(TASK, running(""));
         awaitSleepingGuard();
         assertThat(leases.hasExpired(TASK.key())).isFalse();
 
@@ -128,7 +132,7 @@ class LeaseGuardsTest {
 
     @Test
     void aGuardWithoutAContainerDoesNotDelayTheHostsShutdown() throws Exception {
-        leases.guards().guard(TASK, CONTAINER);
+        leases.guards().guard(TASK, running(""));
         ProcessHandle guard = awaitSleepingGuard();
 
         guard.destroy();
@@ -140,7 +144,7 @@ class LeaseGuardsTest {
     @Test
     void sigtermDoesNotEndTheGuardOfARunningContainer() throws Exception {
         Process main = runIn(CONTAINER, 1);
-        leases.guards().guard(TASK, CONTAINER);
+        leases.guards().guard(TASK, running(""));
 
         awaitSleepingGuard().destroy();
         setUptime(120);
@@ -149,9 +153,25 @@ class LeaseGuardsTest {
     }
 
     @Test
+    void aGuardSendsTheStopSignalOfTheImage() throws Exception {
+        Process main = runIn(CONTAINER, 1);
+        leases.guards().update(TASK, Optional.of(running("SIGUSR1")));
+
+        setUptime(120);
+
+        assertThat(awaitExit(main)).isEqualTo(ENDED_BY_USR1);
+    }
+
+    @Test
     void aTaskWithoutALeaseHasNoGuard() {
-        leases.guards().guard(task("web").build(), CONTAINER);
+        leases.guards().guard(task("web").build(), running(""));
         assertThat(directory.resolve("guards")).doesNotExist();
+    }
+
+    private static ContainerState running(String stopSignal) {
+        return ContainerReader.read(EngineHttp.JSON.readTree("""
+                {"Id": "%s", "State": {"Status": "running"}, "Config": {"StopSignal": "%s"}}
+                """.formatted(CONTAINER, stopSignal)));
     }
 
     private Leases startDaemon() {
