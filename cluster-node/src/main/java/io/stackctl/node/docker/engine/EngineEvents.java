@@ -3,10 +3,15 @@ package io.stackctl.node.docker.engine;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import io.stackctl.node.docker.ContainerRuntime.EventStream;
 import io.stackctl.node.docker.EngineEvent;
+import io.stackctl.node.docker.EngineLimits;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +37,28 @@ final class EngineEvents implements EventStream {
     EngineEvents(EngineHttp http, Response response) {
         this.http = http;
         this.response = response;
+    }
+
+    /** Returns the container's past events with these actions, oldest first, as far as the engine still has them. */
+    static List<EngineEvent> recorded(EngineHttp http, String container, List<String> actions) throws RuntimeFailure {
+        var filters = EngineHttp.JSON.createObjectNode();
+        filters.putArray("container").add(container);
+        actions.forEach(filters.putArray("event")::add);
+        var call = EngineCall.get("events")
+                .with("since", "1")
+                .with(
+                        "until",
+                        BigDecimal.valueOf(Instant.now().toEpochMilli(), 3).toPlainString())
+                .with("filters", filters.toString());
+        return http.callWithTimeout(EngineLimits.DESCRIBE_TIMEOUT, "GET /events", () -> {
+            var found = new ArrayList<EngineEvent>();
+            try (var events = new EngineEvents(http, http.open(call))) {
+                for (var event = events.next(); event.isPresent(); event = events.next()) {
+                    found.add(event.get());
+                }
+            }
+            return found;
+        });
     }
 
     @Override

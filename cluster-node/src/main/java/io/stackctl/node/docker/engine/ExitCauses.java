@@ -7,11 +7,11 @@ import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
 import io.stackctl.node.docker.network.EngineProcess;
 import io.stackctl.node.docker.network.EngineResolver;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -59,24 +59,7 @@ record ExitCauses(EngineHttp http, EngineResolver resolver) {
     }
 
     boolean wasTerminated(String container) throws RuntimeFailure {
-        var filters = EngineHttp.JSON.createObjectNode();
-        filters.putArray("container").add(container);
-        filters.putArray("event").add("kill");
-        var call = EngineCall.get("events")
-                .with("since", "1")
-                .with(
-                        "until",
-                        BigDecimal.valueOf(Instant.now().toEpochMilli(), 3).toPlainString())
-                .with("filters", filters.toString());
-        return http.callWithTimeout(EngineLimits.DESCRIBE_TIMEOUT, "GET /events", () -> {
-            try (var events = new EngineEvents(http, http.open(call))) {
-                for (var event = events.next(); event.isPresent(); event = events.next()) {
-                    if (event.get() instanceof EngineEvent.Terminating) {
-                        return true;
-                    }
-                }
-                return false;
-            }
-        });
+        return EngineEvents.recorded(http, container, List.of("kill")).stream()
+                .anyMatch(EngineEvent.Terminating.class::isInstance);
     }
 }

@@ -1,17 +1,14 @@
 package io.stackctl.node.docker.engine;
 
 import io.stackctl.node.docker.EngineEvent;
-import io.stackctl.node.docker.EngineLimits;
 import io.stackctl.node.docker.LastRun;
 import io.stackctl.node.docker.LastRun.Ending;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,27 +63,14 @@ record RunHistory(EngineHttp http) {
     }
 
     private List<String> recentActions(String container) throws RuntimeFailure {
-        var filters = EngineHttp.JSON.createObjectNode();
-        filters.putArray("container").add(container);
-        filters.putArray("event").add("start").add("kill").add("die").add("stop");
-        var call = EngineCall.get("events")
-                .with("since", "1")
-                .with(
-                        "until",
-                        BigDecimal.valueOf(Instant.now().toEpochMilli(), 3).toPlainString())
-                .with("filters", filters.toString());
-        return http.callWithTimeout(EngineLimits.DESCRIBE_TIMEOUT, "GET /events", () -> {
-            var actions = new ArrayList<String>();
-            try (var events = new EngineEvents(http, http.open(call))) {
-                for (var event = events.next(); event.isPresent(); event = events.next()) {
-                    if (event.get() instanceof EngineEvent.OfContainer other) {
-                        actions.add(other.action());
-                    } else if (event.get() instanceof EngineEvent.Terminating) {
-                        actions.add("kill");
-                    }
-                }
+        var actions = new ArrayList<String>();
+        for (EngineEvent event : EngineEvents.recorded(http, container, List.of("start", "kill", "die", "stop"))) {
+            if (event instanceof EngineEvent.OfContainer other) {
+                actions.add(other.action());
+            } else if (event instanceof EngineEvent.Terminating) {
+                actions.add("kill");
             }
-            return actions;
-        });
+        }
+        return actions;
     }
 }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.docker.EngineEvent;
 import io.stackctl.node.docker.Labels;
+import io.stackctl.node.docker.LastRun;
 import io.stackctl.node.docker.Owner;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -87,6 +88,8 @@ class EngineEventsTest {
             assertThat(events.next())
                     .contains(
                             terminates ? new EngineEvent.Terminating("c1") : new EngineEvent.OfContainer("t1", "kill"));
+            assertThat(runtime.wasTerminated("c1")).isEqualTo(terminates);
+            assertThat(runtime.lastRun("c1").orElseThrow().ending()).isEqualTo(LastRun.Ending.SIGNALED);
         } finally {
             engine.stop(0);
         }
