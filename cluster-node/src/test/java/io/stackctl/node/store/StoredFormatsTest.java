@@ -46,6 +46,9 @@ class StoredFormatsTest {
             new StandbyState.OldCopy(FAILOVER, Optional.of("data-kept")),
             new StandbyState.OldCopy(FAILOVER, Optional.empty()));
 
+    private static final StandbyState.Copy CONFIRMED_COPY =
+            new StandbyState.Copy("final", "b", Instant.ofEpochSecond(1_800_000_000), false, Optional.empty(), true);
+
     static IntStream formats() {
         return IntStream.rangeClosed(1, LogFormat.HIGHEST);
     }
@@ -127,6 +130,7 @@ class StoredFormatsTest {
         Transaction stored = read(FORMAT_12_SAMPLES);
 
         assertThat(standby(stored).oldCopies()).isEqualTo(OLD_COPIES);
+        assertThat(standby(stored).copy()).contains(CONFIRMED_COPY);
         assertThat(task(stored).status().typedWarnings()).containsExactly(WRITER.warning());
         assertThat(stored).isEqualTo(format12Samples());
     }
@@ -159,7 +163,10 @@ class StoredFormatsTest {
     /** Adds the fields of format 12 to records of format 11. Random records may lack them, and have no known values. */
     private static Transaction format12Samples() throws Exception {
         Transaction released = read(entry(11));
-        StandbyState standby = standby(released).withFailover(FAILOVER).withOldCopies(OLD_COPIES);
+        StandbyState standby = standby(released)
+                .withFailover(FAILOVER)
+                .withOldCopies(OLD_COPIES)
+                .withCopy(Optional.of(CONFIRMED_COPY));
         Task task = task(released);
         return new Transaction(
                 released.basedOn(),
