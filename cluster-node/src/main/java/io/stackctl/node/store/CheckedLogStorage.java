@@ -1,6 +1,9 @@
 package io.stackctl.node.store;
 
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
+import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
@@ -22,6 +25,7 @@ final class CheckedLogStorage implements LogStorage {
     private final LogResetMarker resetMarker;
     private final AcknowledgedLength acknowledged;
     private boolean opened;
+    private @Nullable ConfigurationManager configurations;
     /**
      * Caches the last entry written. jraft asks for its term for every heartbeat to every follower and before sending
      * the next entry, which would otherwise read and decrypt the whole entry each time.
@@ -49,12 +53,21 @@ final class CheckedLogStorage implements LogStorage {
 
     @Override
     public boolean init(LogStorageOptions options) {
+        configurations = options.getConfigurationManager();
         encryption.beforeOpen();
         opened = storage.init(options);
         if (opened) {
             encryption.afterOpen(storage.getFirstLogIndex());
         }
         return opened && markReset(false);
+    }
+
+    /** Empty if no entry after the index names the voters. */
+    List<PeerId> latestVotersAfter(long index) {
+        ConfigurationEntry latest = configurations == null ? null : configurations.getLastConfiguration();
+        return latest != null && latest.getId().getIndex() > index
+                ? latest.getConf().listPeers()
+                : List.of();
     }
 
     @Override

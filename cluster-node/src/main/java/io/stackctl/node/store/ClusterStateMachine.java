@@ -22,7 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,7 +62,7 @@ final class ClusterStateMachine implements StateMachine {
     private final SnapshotFile snapshots;
     private final SnapshotRule rule;
     private final Raft raft;
-    private final BiPredicate<Long, Long> logContradicts;
+    private final Predicate<RaftOutter.SnapshotMeta> wouldDiscardOnlyLog;
     private volatile ClusterState state = ClusterState.EMPTY;
     private volatile long leaderTerm = NOT_LEADER;
     private long entriesSinceSnapshot;
@@ -75,8 +75,8 @@ final class ClusterStateMachine implements StateMachine {
             SnapshotFile snapshots,
             SnapshotRule rule,
             Raft raft,
-            BiPredicate<Long, Long> logContradicts) {
-        this.logContradicts = logContradicts;
+            Predicate<RaftOutter.SnapshotMeta> wouldDiscardOnlyLog) {
+        this.wouldDiscardOnlyLog = wouldDiscardOnlyLog;
         this.listener = listener;
         this.fatalErrors = fatalErrors;
         this.space = space;
@@ -200,7 +200,9 @@ final class ClusterStateMachine implements StateMachine {
         try {
             var loaded = snapshots.read(Path.of(reader.getPath(), SnapshotFile.NAME));
             if (!matchesMetadata(loaded, reader.load())) {
-                throw new IOException("its Raft metadata file is damaged");
+                throw new StoreException("the Raft metadata file of the snapshot in " + reader.getPath()
+                        + " is damaged. Restore the data directory from a copy, or empty it and rejoin the cluster."
+                        + " If this is the only manager, empty it and run `stackctl cluster restore` with a backup");
             }
             state = loaded.state();
             raft.snapshotLoaded(state);
@@ -222,7 +224,7 @@ final class ClusterStateMachine implements StateMachine {
     private boolean matchesMetadata(SnapshotFile.Snapshot loaded, RaftOutter.@Nullable SnapshotMeta meta) {
         return meta != null
                 && meta.getLastIncludedIndex() == loaded.index()
-                && !(meta.getPeersCount() == 1 && logContradicts.test(loaded.index(), meta.getLastIncludedTerm()))
+                && !wouldDiscardOnlyLog.test(meta)
                 && meta.getPeersList().stream().allMatch(name -> new PeerId().parse(name));
     }
 

@@ -174,7 +174,7 @@ public final class RaftStore implements Store {
                 new SnapshotFile(headerCodec),
                 settings.snapshots,
                 raft,
-                storage::contradicts);
+                snapshot -> storage.wouldDiscardOnlyLog(snapshot, settings.self));
         running = new RunningState(directory, node, created, headerCodec, storage, settings.channels, fatalErrors);
         stateMachine = created;
         initialize(

@@ -2,6 +2,8 @@ package io.stackctl.node.store;
 
 import com.alipay.sofa.jraft.JRaftServiceFactory;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.entity.codec.LogEntryCodecFactory;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
@@ -9,6 +11,7 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +25,7 @@ final class StorageFactory implements JRaftServiceFactory {
     private final DiskSpace space;
     private final Runnable beforeWrite;
     private final VoterHistory voters = new VoterHistory();
-    private @Nullable LogStorage log;
+    private @Nullable CheckedLogStorage log;
 
     StorageFactory(DataCiphers keys, FatalErrors fatalErrors, DiskSpace space, Runnable beforeWrite) {
         this.beforeWrite = beforeWrite;
@@ -48,10 +51,19 @@ final class StorageFactory implements JRaftServiceFactory {
         }
     }
 
-    /** Whether the log has an entry at the index that belongs to another term. */
-    boolean contradicts(long index, long term) {
-        var entry = log == null ? null : log.getEntry(index);
-        return entry != null && entry.getId().getTerm() != term;
+    /**
+     * Whether jraft would discard a log that no other manager can replace, because the snapshot's term differs from that
+     * of the log's entry. For any other manager, that is how a leader's snapshot replaces uncommitted entries.
+     */
+    boolean wouldDiscardOnlyLog(SnapshotMeta snapshot, Peer self) {
+        if (log == null) {
+            return false;
+        }
+        long index = snapshot.getLastIncludedIndex();
+        boolean isSoleVoter = snapshot.getPeersList().equals(List.of(self.id().toString()))
+                || log.latestVotersAfter(index).equals(List.of(self.id()));
+        LogEntry entry = isSoleVoter ? log.getEntry(index) : null;
+        return entry != null && entry.getId().getTerm() != snapshot.getLastIncludedTerm();
     }
 
     /** Returns the index of the log's first entry. */
