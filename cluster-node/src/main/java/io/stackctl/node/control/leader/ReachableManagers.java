@@ -8,6 +8,7 @@ import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.Quorum;
 import io.stackctl.wire.retry.Deadline;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -21,7 +22,18 @@ import java.util.function.Supplier;
  * status is not enough: a daemon can be stopped for a minute, for an upgrade, before its node is marked down.
  */
 public final class ReachableManagers {
-    private final Supplier<Optional<Quorum>> quorum;
+    /** Longer than the interval at which clients such as Traefik poll by default. */
+    private static final Duration SILENCE_MEMORY = Duration.ofSeconds(30);
+
+    private final Supplier<List<Peer>> responsiveVoters;
+    private final Duration silenceMemory;
+    private volatile Silence lastSilence = new Silence(List.of(), Deadline.expired());
+
+    private record Silence(List<NodeId> managers, Deadline forgetAt) {
+        boolean includes(NodeId manager) {
+            return managers.contains(manager) && !forgetAt.hasExpired();
+        }
+    }
 
     /**
      * Creates the check.
@@ -29,7 +41,12 @@ public final class ReachableManagers {
      * @param quorum empty until the store is open, and for a store that is not replicated
      */
     public ReachableManagers(Supplier<Optional<Quorum>> quorum) {
-        this.quorum = quorum;
+        this(() -> quorum.get().map(Quorum::responsiveVoters).orElse(List.of()), SILENCE_MEMORY);
+    }
+
+    ReachableManagers(Supplier<List<Peer>> responsiveVoters, Duration silenceMemory) {
+        this.responsiveVoters = responsiveVoters;
+        this.silenceMemory = silenceMemory;
     }
 
     /**
@@ -39,7 +56,7 @@ public final class ReachableManagers {
     public SortedSet<NodeId> poll(ClusterState state, Predicate<SortedSet<NodeId>> enough) throws InterruptedException {
         var deadline = Deadline.after(DisasterRecoveryLimits.MANAGER_TIMEOUT);
         while (true) {
-            var responded = quorum.get().map(Quorum::responsiveVoters).orElse(List.of());
+            var responded = responsiveVoters.get();
             if (responded.isEmpty()) {
                 return readyNodes(state);
             }
@@ -66,15 +83,25 @@ public final class ReachableManagers {
                 .toList());
     }
 
-    /** Returns the managers in the cluster state that are not responding. */
+    /**
+     * Returns the managers in the cluster state that are not responding. It does not wait again for those that the
+     * previous call found silent, because Traefik inspects a node for each task before it publishes any route.
+     */
     public List<NodeId> unreachable(ClusterState state) throws InterruptedException {
         var managers = state.nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER)
                 .map(Node::id)
                 .toList();
-        var reachable = poll(state, found -> found.containsAll(managers));
-        return managers.stream().filter(manager -> !reachable.contains(manager)).toList();
+        Silence known = lastSilence;
+        List<NodeId> awaited =
+                managers.stream().filter(manager -> !known.includes(manager)).toList();
+        var reachable = poll(state, found -> found.containsAll(awaited));
+        List<NodeId> silent = managers.stream()
+                .filter(manager -> !reachable.contains(manager))
+                .toList();
+        lastSilence = new Silence(silent, Deadline.after(silenceMemory));
+        return silent;
     }
 
     private static SortedSet<NodeId> readyNodes(ClusterState state) {
