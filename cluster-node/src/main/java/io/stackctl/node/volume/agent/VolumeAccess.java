@@ -194,12 +194,6 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                 keptVolumes.replace(staged, name, command.getReplacesCurrent());
                 return Optional.of(name);
             });
-        } catch (IOException failure) {
-            throw withSpaceAdvice(failure, keptVolumes);
-        }
-        // Only a move asks for the tree's digest, and its data comes from no archive that the user has.
-        if (command.getKeep() && !command.getTree()) {
-            HandoverMarker.writeImported(directory.path());
         }
         used.recordAsOriginal(command.getName());
         if (kept.isPresent()) {
@@ -209,17 +203,6 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                 sendName(name);
             }
         }
-    }
-
-    private static IOException withSpaceAdvice(IOException failure, KeptVolumes kept) throws InterruptedException {
-        return kept.obstacle()
-                .map(name -> new IOException(
-                        failure.getMessage() + "; the disk is short of space, and volume " + name
-                                + " keeps earlier data. Save that with `stackctl volume export -o " + name + ".tar "
-                                + name
-                                + "`, and then delete it with `stackctl volume rm " + name + "`",
-                        failure))
-                .orElse(failure);
     }
 
     private void sendName(String volume) throws LinkBroken, InterruptedException {

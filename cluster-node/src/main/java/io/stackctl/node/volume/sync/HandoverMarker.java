@@ -24,8 +24,6 @@ public final class HandoverMarker {
 
     private static final String CONFIRMATION = "stackctl-handover-confirmed";
 
-    private static final String IMPORTED = "stackctl-imported";
-
     private HandoverMarker() {}
 
     public static void write(Path data) {
@@ -40,21 +38,6 @@ public final class HandoverMarker {
         }
     }
 
-    /** Records the files as an import has left them. */
-    public static void writeImported(Path data) {
-        try {
-            Files.writeString(
-                    data.resolveSibling(IMPORTED),
-                    fingerprint(data, Optional.empty()).orElseThrow());
-        } catch (IOException | UncheckedIOException _) {
-            // Without the marker, the data counts as changed.
-        }
-    }
-
-    static boolean isUnchangedSinceImport(Path data) {
-        return matches(data, IMPORTED, false);
-    }
-
     /** The marker alone does not show that the data has arrived, because its move may have failed. */
     public static void confirm(Path data) throws IOException {
         Files.writeString(data.resolveSibling(CONFIRMATION), "");
@@ -66,15 +49,15 @@ public final class HandoverMarker {
 
     /** Also false if a file changed in the marker's clock tick, in which a second change would leave no trace. */
     static boolean isUnchangedSinceHandover(Path data) {
-        return matches(data, NAME, true);
+        return matches(data, true);
     }
 
     public static boolean hasSameFiles(Path data) {
-        return matches(data, NAME, false);
+        return matches(data, false);
     }
 
-    private static boolean matches(Path data, String markerName, boolean requireOlder) {
-        Path marker = data.resolveSibling(markerName);
+    private static boolean matches(Path data, boolean requireOlder) {
+        Path marker = data.resolveSibling(NAME);
         try {
             String recorded = Files.readString(marker);
             Optional<FileTime> limit =

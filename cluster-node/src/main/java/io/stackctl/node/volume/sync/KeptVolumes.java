@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -33,7 +32,6 @@ public record KeptVolumes(EngineVolumes engine, String volume) {
     private static final String LABEL = "stackctl.kept";
 
     private static final String CURRENT = "current";
-    private static final String IMPORTED = "imported";
     private static final String REDUNDANT = "redundant";
 
     /** More than one, so that repeating a mistaken command does not delete the original. */
@@ -64,7 +62,7 @@ public record KeptVolumes(EngineVolumes engine, String volume) {
         var labels = new TreeMap<>(present.labels());
         labels.keySet().retainAll(Set.of(Namespace.LABEL));
         if (isCurrent) {
-            labels.put(LABEL, HandoverMarker.isUnchangedSinceImport(target.path()) ? IMPORTED : CURRENT);
+            labels.put(LABEL, CURRENT);
         } else if (HandoverMarker.isConfirmed(target.path()) && HandoverMarker.hasSameFiles(target.path())) {
             labels.put(LABEL, REDUNDANT);
         }
@@ -95,43 +93,23 @@ public record KeptVolumes(EngineVolumes engine, String volume) {
      * their names. This must follow the replacement, whose data may come from one of them.
      */
     public List<String> expireAllBut(String newest) throws InterruptedException {
-        return expire(other -> !other.name().equals(newest), MAX_EXPIRING - 1);
+        return expire(name -> !name.equals(newest), MAX_EXPIRING - 1);
     }
 
     /**
      * Deletes expiring volumes until a replacement fits, so that a nightly import needs room for only two copies. It
      * spares recent ones, in case a mistaken command is being repeated, and those that may be the replacement's source.
-     * The replacement can still fail, so it also spares those with writes that came from no archive.
      */
     public List<String> makeRoom(Instant now, Predicate<String> isBeingRead) throws InterruptedException {
         String recent = nameAt(now.minus(MIN_AGE));
-        return expire(
-                other -> !CURRENT.equals(other.labels().get(LABEL))
-                        && other.name().compareTo(recent) < 0
-                        && !isBeingRead.test(other.name()),
-                Integer.MAX_VALUE);
+        return expire(name -> name.compareTo(recent) < 0 && !isBeingRead.test(name), Integer.MAX_VALUE);
     }
 
-    /** Returns the oldest expiring volume if the disk has no room for another replacement. */
-    public Optional<String> obstacle() throws InterruptedException {
-        try {
-            return hasRoomForAnother()
-                    ? Optional.empty()
-                    : engine.list().stream()
-                            .filter(this::isExpiring)
-                            .map(EngineVolumes.Volume::name)
-                            .min(Comparator.naturalOrder());
-        } catch (IOException | RuntimeFailure _) {
-            return Optional.empty();
-        }
-    }
-
-    private List<String> expire(Predicate<EngineVolumes.Volume> eligible, int maxRemaining)
-            throws InterruptedException {
+    private List<String> expire(Predicate<String> eligible, int maxRemaining) throws InterruptedException {
         var deleted = new ArrayList<String>();
         try {
             List<EngineVolumes.Volume> earlier = engine.list().stream()
-                    .filter(other -> isExpiring(other) && eligible.test(other))
+                    .filter(other -> isExpiring(other) && eligible.test(other.name()))
                     .sorted(Comparator.comparing(EngineVolumes.Volume::name))
                     .toList();
             for (int i = 0; i < earlier.size() && (earlier.size() - i > maxRemaining || !hasRoomForAnother()); i++) {
