@@ -6,6 +6,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
@@ -13,6 +14,8 @@ import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,9 +56,12 @@ final class IdealNodes {
     /** The status reports with which the agents respond to the state. */
     List<Change> reports(ClusterState state, Instant now) {
         var changes = new ArrayList<Change>();
-        for (Service service : servicesOf(state, stack)) {
+        List<Service> services = servicesOf(state, stack);
+        NavigableSet<String> awaited = awaitedToComplete(state, services);
+        for (Service service : services) {
+            boolean exits = awaited.contains(service.name());
             for (Task task : state.tasks().of(service.id())) {
-                Phase goal = goal(task);
+                Phase goal = goal(task, exits);
                 if (task.alive()
                         && task.phase().compareTo(goal) < 0
                         && task.node().filter(ready::contains).isPresent()) {
@@ -67,10 +73,30 @@ final class IdealNodes {
         return changes;
     }
 
-    private static Phase goal(Task task) {
+    /** The names of the services that are meant to exit, because another one waits for that. */
+    private NavigableSet<String> awaitedToComplete(ClusterState state, List<Service> services) {
+        String prefix = state.stacks().get(stack).map(Stack::name).orElse("") + "_";
+        var names = new TreeSet<String>();
+        for (Service service : services) {
+            ServiceSpec spec = state.spec(service);
+            if (ProjectLifecycle.isOneShot(spec)) {
+                names.add(service.name());
+            }
+            spec.dependencies()
+                    .ifPresent(dependencies -> dependencies.on().forEach((name, condition) -> {
+                        if (condition == ServiceSpec.Dependencies.Condition.COMPLETED) {
+                            names.add(prefix + name);
+                        }
+                    }));
+        }
+        return names;
+    }
+
+    /** A restarted task keeps running, or a service that always restarts would never come to rest. */
+    private static Phase goal(Task task, boolean exits) {
         return switch (task.desired()) {
             case READY -> Phase.READY;
-            case RUNNING -> Phase.RUNNING;
+            case RUNNING -> exits && task.attempts().total() == 0 ? Phase.COMPLETE : Phase.RUNNING;
             case COMPLETE -> Phase.COMPLETE;
             case SHUTDOWN, REMOVE -> Phase.SHUTDOWN;
         };

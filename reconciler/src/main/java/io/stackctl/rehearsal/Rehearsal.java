@@ -123,7 +123,7 @@ public final class Rehearsal {
     /** Real IDs have no hyphen. */
     private String nextId() {
         lastId++;
-        return "rehearsed-" + lastId;
+        return state.revision().value() + "-" + lastId;
     }
 
     private long tickWork() {

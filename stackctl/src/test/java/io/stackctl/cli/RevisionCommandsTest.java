@@ -15,8 +15,10 @@ import io.stackctl.plan.PlacementPreview;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.Subject;
+import io.stackctl.rehearsal.Forecast;
 import io.stackctl.spec.Rollout;
 import io.stackctl.view.StackPhase;
+import io.stackctl.wire.ForecastCodec;
 import io.stackctl.wire.PlanCodec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,6 +115,54 @@ class RevisionCommandsTest {
                         "! drift: mail was removed manually, but is part of revision 42",
                         "Placement: ok (node-a 2)",
                         "Plan: 0 to create, 2 to change (6 tasks restart), 1 to remove.   plan 7d1c0a52b1e94f30");
+    }
+
+    private void forecast(Forecast.Extent extent, boolean nodesMayDiffer, Forecast.TaskChanges... services) {
+        cluster.plan = cluster.plan.toBuilder()
+                .setForecast(ForecastCodec.toMessage(new Forecast(extent, List.of(services), nodesMayDiffer)))
+                .build();
+    }
+
+    private static PlanStep change(String service, Effect effect) {
+        return new PlanStep.Change(subject(ObjectKind.SERVICE, service), List.of(changed("image", "a", "b")), effect);
+    }
+
+    @Test
+    void headlinesAndTotalsIncludeScalingAndTheEffectiveOrder() {
+        plan(
+                change("demo_api", new Effect.TasksReplaced(3, Rollout.Order.START_FIRST, 1, true)),
+                change("demo_web", new Effect.TasksReplaced(2, Rollout.Order.STOP_FIRST, 2, false)));
+        forecast(
+                Forecast.Extent.COMPLETE,
+                true,
+                new Forecast.TaskChanges("demo_api", 0, 3, 0, 1, false),
+                new Forecast.TaskChanges("demo_web", 0, 2, 3, 2, false));
+
+        assertThat(diff().out())
+                .contains(
+                        "3 tasks replaced, start-first (1 stops first for lack of room), 1 at a time\n",
+                        "3 tasks removed, 2 replaced together, stop-first\n",
+                        "Placement: ok (node-a 2); the nodes may differ",
+                        "2 to change (5 tasks restart, 3 removed)");
+        assertThat(diff("-o", "json").out()).contains("\"result\": \"complete\"", "\"stopped_first\": 1");
+    }
+
+    @Test
+    void aGlobalServiceThatLosesAllNodesIsNotPlacedOk() {
+        plan(change("demo_edge", new Effect.Scaled(3, 0)));
+        forecast(Forecast.Extent.COMPLETE, false, new Forecast.TaskChanges("demo_edge", 0, 0, 3, 0, true));
+
+        assertThat(diff().out())
+                .contains("no available node matches the constraints of edge; its 3 tasks would stop")
+                .doesNotContain("Placement: ok");
+    }
+
+    @Test
+    void aPlanThatWasNotRehearsedSaysSo() {
+        examplePlan();
+        forecast(Forecast.Extent.TOO_LARGE, false, new Forecast.TaskChanges("demo_web", 0, 6, 0, 0, false));
+
+        assertThat(diff().out()).contains("Placement: estimated (node-a 2)", "! not checked: the order, nodes");
     }
 
     @Test

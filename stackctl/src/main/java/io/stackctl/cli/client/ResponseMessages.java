@@ -13,6 +13,7 @@ import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.ForecastCodec;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.QuarantineCodec;
@@ -108,7 +109,8 @@ public final class ResponseMessages {
                 ResponseCodec.plan(reply),
                 List.copyOf(reply.getWarningsList()),
                 List.copyOf(reply.getUncheckedList()),
-                ResponseCodec.unresolvedImages(reply));
+                ResponseCodec.unresolvedImages(reply),
+                ForecastCodec.read(reply));
     }
 
     static Responses.ServiceChangeResult service(ServiceReply reply) throws DecodeException {

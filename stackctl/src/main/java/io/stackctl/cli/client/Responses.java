@@ -10,6 +10,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.rehearsal.Forecast;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.List;
@@ -42,7 +43,8 @@ public final class Responses {
             StackPlan plan,
             List<String> warnings,
             List<String> uncheckedServices,
-            SortedMap<String, String> unresolvedImages) {}
+            SortedMap<String, String> unresolvedImages,
+            Optional<Forecast> forecast) {}
 
     /**
      * The result of creating or updating a service.

@@ -30,6 +30,7 @@ public final class EditGuarantees {
         var cluster = new EditedCluster(seed);
         ObservedRollout first = cluster.deploy(original, original).orElseThrow();
         Violation.unless(first.converged() && first.unreachable().isEmpty(), "the baseline does not work");
+        checkPlan(first);
 
         Optional<ObservedRollout> deploy = cluster.deploy(original, edited);
         if (deploy.isEmpty() || deploy.get().changedNothing()) {
@@ -53,6 +54,14 @@ public final class EditGuarantees {
         checkReachable(rollout);
         checkNoRequestFails(rollout);
         checkSpread(rollout);
+        checkPlan(rollout);
+    }
+
+    /** A plan assumes that the new version works. */
+    private void checkPlan(ObservedRollout rollout) {
+        if (rollout.converged()) {
+            rollout.tasks().check(rollout.after(), coverage);
+        }
     }
 
     private void checkNoRequestFails(ObservedRollout rollout) {

@@ -13,6 +13,7 @@ import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.engine.Route;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Violation;
+import io.stackctl.simulation.invariant.WholePlanHappens;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -105,8 +106,11 @@ final class EditedCluster {
         if (reply.isEmpty()) {
             return Optional.empty();
         }
+        var witness = new WholePlanHappens(before, reply.get().plan().orElseThrow());
         world.invariants.add(log);
+        world.invariants.add(witness);
         awaitRest();
+        world.invariants.remove(witness);
         world.invariants.remove(log);
 
         List<Route> declared =
@@ -125,7 +129,8 @@ final class EditedCluster {
                 world.state,
                 converged,
                 log.failures(),
-                unreachable));
+                unreachable,
+                witness));
     }
 
     /** A host port is open only on the nodes that run a task. */

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.simulation.engine.Route;
+import io.stackctl.simulation.invariant.WholePlanHappens;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param converged whether the command reached {@code to}, instead of pausing or being undone
  * @param interrupted the routes that worked before the command and then lost a request, each with its first failure
  * @param unreachable the routes of {@code to} that do not work at the end
+ * @param tasks the tasks that started, for comparison with the plan
  */
 record ObservedRollout(
         boolean isRollback,
@@ -28,7 +30,8 @@ record ObservedRollout(
         ClusterState after,
         boolean converged,
         Map<Route, String> interrupted,
-        Set<Route> unreachable) {
+        Set<Route> unreachable,
+        WholePlanHappens tasks) {
 
     /** The running tasks of the edited service. */
     static List<Task> running(ClusterState state) {

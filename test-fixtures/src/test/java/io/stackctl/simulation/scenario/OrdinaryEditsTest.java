@@ -36,7 +36,8 @@ class OrdinaryEditsTest {
         if (share((long) SHARE * cases.size()).count() >= cases.size()) {
             assertThat(coverage.counted())
                     .containsKeys("converged", "failed", "refused or unchanged")
-                    .containsKeys("no request failed", "documented outage", "spread compared");
+                    .containsKeys("no request failed", "documented outage", "spread compared")
+                    .containsKeys("whole plan compared", "nodes compared");
         }
     }
 

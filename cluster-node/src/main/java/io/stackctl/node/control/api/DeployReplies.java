@@ -80,7 +80,7 @@ final class DeployReplies {
      */
     static PlanMessage preview(
             DeployRequest message, ClusterState state, ImageDigests digests, PlanRehearsals rehearsals)
-            throws StatusException, DecodeException {
+            throws StatusException, DecodeException, InterruptedException {
         var decoded = DeployRequests.read(message, state, digests);
         var plan = decoded.request().preview(state);
         var refusal = PolicyRefusals.ofChanges(
@@ -92,7 +92,10 @@ final class DeployReplies {
                     refusal.get().auditText());
             throw Replies.refused(refusal.get());
         }
-        PlanMessage rehearsed = rehearsals.describe(state, requireAccepted(plan));
+        // A deploy that checks itself before a build shows no plan, and should not wait for a rehearsal.
+        PlanMessage rehearsed = message.getCheckPorts()
+                ? PlanCodec.toMessage(requireAccepted(plan))
+                : rehearsals.describe(state, requireAccepted(plan));
         return message.getTakesWarnings() ? planWithWarnings(rehearsed, plan, decoded.unchecked(), state) : rehearsed;
     }
 

@@ -1,20 +1,70 @@
 package io.stackctl.node.control.api;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.control.containment.Bug;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.rehearsal.Forecast;
 import io.stackctl.rehearsal.Rehearsal;
+import io.stackctl.rehearsal.RehearsedPlan;
+import io.stackctl.wire.ForecastCodec;
 import io.stackctl.wire.PlanCodec;
 import io.stackctl.wire.proto.PlanMessage;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Rehearses plans on the threads of their requests, so that the control loop never waits for one. */
 final class PlanRehearsals {
-    /** Returns the plan's message, with what its rehearsal shows. */
-    PlanMessage describe(ClusterState state, StackPlan plan) {
-        return plan.isEmpty() ? PlanCodec.toMessage(plan) : rehearse(state, plan);
+    private static final Logger LOG = LoggerFactory.getLogger(PlanRehearsals.class);
+
+    /** A rehearsal occupies a core, and a manager may have only two. */
+    private static final int MAX_CONCURRENT = 1;
+
+    private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+
+    private final Semaphore turns = new Semaphore(MAX_CONCURRENT, true);
+    private final BiFunction<ClusterState, StackPlan, PlanMessage> rehearsal;
+    private final Duration maxWait;
+
+    PlanRehearsals() {
+        this(PlanRehearsals::rehearse, MAX_WAIT);
     }
 
+    PlanRehearsals(BiFunction<ClusterState, StackPlan, PlanMessage> rehearsal, Duration maxWait) {
+        this.rehearsal = rehearsal;
+        this.maxWait = maxWait;
+    }
+
+    /** Returns the plan's message, with what its rehearsal shows or why there was none. */
+    PlanMessage describe(ClusterState state, StackPlan plan) throws InterruptedException {
+        if (plan.isEmpty()) {
+            return PlanCodec.toMessage(plan);
+        }
+        if (!turns.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
+            return toMessage(RehearsedPlan.estimated(state, plan, Forecast.Extent.BUSY));
+        }
+        try {
+            return Bug.attempt(() -> rehearsal.apply(state, plan), bug -> {
+                LOG.error("internal error while rehearsing a plan of {}: {}", plan.stack(), bug.cause(), bug.trace());
+                return toMessage(RehearsedPlan.estimated(state, plan, Forecast.Extent.FAILED));
+            });
+        } finally {
+            turns.release();
+        }
+    }
+
+    @SuppressWarnings(
+            "ThreadPriorityCheck") // Virtual threads are not preempted, and agent sessions share the carriers.
     private static PlanMessage rehearse(ClusterState state, StackPlan plan) {
-        var _ = Rehearsal.run(state, plan, Rehearsal.WORK_LIMIT, _ -> {});
-        return PlanCodec.toMessage(plan);
+        return toMessage(RehearsedPlan.of(state, plan, Rehearsal.WORK_LIMIT, _ -> Thread.yield()));
+    }
+
+    private static PlanMessage toMessage(RehearsedPlan rehearsed) {
+        return PlanCodec.toMessage(rehearsed.plan()).toBuilder()
+                .setForecast(ForecastCodec.toMessage(rehearsed.forecast()))
+                .build();
     }
 }

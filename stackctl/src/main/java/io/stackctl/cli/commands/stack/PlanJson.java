@@ -5,10 +5,12 @@ import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.rehearsal.Forecast;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -66,6 +68,7 @@ final class PlanJson {
                                         .put("tasks", Value.of(waiting.tasks()))
                                         .put("reason", Value.of(waiting.reason()))
                                         .value()));
+        json.put("rehearsal", preview.forecast().map(PlanJson::rehearsal).orElseGet(Value::nothing));
         return Json.indented(json.value()) + "\n";
     }
 
@@ -103,6 +106,25 @@ final class PlanJson {
                         .put("fields", items(changed, field -> field(field).value()));
         }
         return json.value();
+    }
+
+    private static Value rehearsal(Forecast forecast) {
+        return new PlanJson()
+                .put("result", Value.of(forecast.extent().name().toLowerCase(Locale.ROOT)))
+                .put("nodes_may_differ", Value.of(forecast.nodesMayDiffer()))
+                .put("services", items(forecast.services(), PlanJson::taskChanges))
+                .value();
+    }
+
+    private static Value taskChanges(Forecast.TaskChanges tasks) {
+        return new PlanJson()
+                .put("name", Value.of(tasks.service()))
+                .put("added", Value.of(tasks.added()))
+                .put("replaced", Value.of(tasks.replaced()))
+                .put("removed", Value.of(tasks.removed()))
+                .put("stopped_first", Value.of(tasks.stoppedFirst()))
+                .put("lacks_nodes", Value.of(tasks.lacksNodes()))
+                .value();
     }
 
     private static Value loss(DataLoss loss) {

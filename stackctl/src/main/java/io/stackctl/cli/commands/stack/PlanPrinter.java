@@ -12,12 +12,12 @@ import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.Subject;
 import io.stackctl.spec.Immutable;
-import io.stackctl.spec.Rollout;
 import io.stackctl.template.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +28,7 @@ public final class PlanPrinter {
     private static final int FIELD_WIDTH = 12;
 
     private final StackPlan plan;
+    private final ForecastText forecast;
     private final List<String> uncheckedServices;
     private final List<String> notes;
     private final List<String> lines = new ArrayList<>();
@@ -39,6 +40,7 @@ public final class PlanPrinter {
         this.contents = contents;
         this.redaction = showValues ? UnaryOperator.identity() : FreeTextFields::hide;
         this.plan = preview.plan();
+        this.forecast = new ForecastText(plan, preview.forecast());
         this.uncheckedServices = preview.uncheckedServices();
         this.notes = Stream.concat(preview.warnings().stream().map("! "::concat), notes.stream())
                 .toList();
@@ -78,7 +80,10 @@ public final class PlanPrinter {
     static List<String> rollbackSteps(String stack, List<PlanStep> steps) {
         var plan = new StackPlan(stack, "", 0, 0, steps, List.of(), PlacementPreview.NOTHING, List.of());
         var printer = new PlanPrinter(
-                new Preview(plan, List.of(), List.of(), Immutable.emptyMap()), List.of(), false, Map.of());
+                new Preview(plan, List.of(), List.of(), Immutable.emptyMap(), Optional.empty()),
+                List.of(),
+                false,
+                Map.of());
         for (PlanStep step : steps) {
             if (step instanceof PlanStep.Remove) {
                 printer.addObject("-", step.subject(), "not in the restored revision");
@@ -105,16 +110,11 @@ public final class PlanPrinter {
         addDrift();
         lines.addAll(notes);
         addVolumes();
-        addPlacement();
+        lines.addAll(forecast.placement());
         lines.addAll(dataLoss);
         var summary = plan.summary();
         lines.add("Plan: %d to create, %d to change (%s), %d to remove.   plan %s"
-                .formatted(
-                        summary.create(),
-                        summary.change(),
-                        count(summary.restartedTasks(), "task restarts", "tasks restart"),
-                        summary.remove(),
-                        plan.id()));
+                .formatted(summary.create(), summary.change(), forecast.totals(), summary.remove(), plan.id()));
         return lines;
     }
 
@@ -142,9 +142,9 @@ public final class PlanPrinter {
             }
             case PlanStep.Change change
             when change.onlyRestarts() -> addObject("=", change.subject(), "ended tasks start again");
-            case PlanStep.Change(var subject, var fields, var effect) -> {
-                addObject("~", subject, effect(effect));
-                addFields(fields);
+            case PlanStep.Change change -> {
+                addObject("~", change.subject(), forecast.headline(change));
+                addFields(change.fields());
             }
             case PlanStep.Keep(var subject, var reason) -> {
                 if (reason == PlanStep.Keep.Reason.LEFT_FILE) {
@@ -201,15 +201,19 @@ public final class PlanPrinter {
             case Effect.Resumed() -> "the paused rollout resumes";
             case Effect.Remade() -> "recreated; not in use";
             case Effect.Scaled(int from, int to) -> "scaled from " + from + " to " + to;
-            case Effect.TasksReplaced(int tasks, var order, int parallelism, boolean forced) ->
-                count(tasks, "task", "tasks") + " replaced, "
-                        + (forced ? "stop-first (no room for start-first)" : order(order)) + ", "
-                        + (parallelism == 0 ? "all at once" : parallelism + " at a time");
+            case Effect.TasksReplaced replaced ->
+                count(replaced.tasks(), "task", "tasks") + " replaced, " + order(replaced) + ", " + pace(replaced);
         };
     }
 
-    private static String order(Rollout.Order order) {
-        return order.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    static String pace(Effect.TasksReplaced effect) {
+        return effect.parallelism() == 0 ? "all at once" : effect.parallelism() + " at a time";
+    }
+
+    static String order(Effect.TasksReplaced effect) {
+        return effect.forcedStopFirst()
+                ? "stop-first (no room for start-first)"
+                : effect.order().name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private void addDrift() {
@@ -250,19 +254,6 @@ public final class PlanPrinter {
             }
             lines.add("Volume " + volume.name() + ": " + String.join("; ", locations));
         }
-    }
-
-    private void addPlacement() {
-        var nodes = plan.placement().nodes().stream()
-                .map(count -> count.node() + " " + count.tasks())
-                .collect(Collectors.joining(", "));
-        var waiting = plan.placement().waiting();
-        if (!nodes.isEmpty() || waiting.isEmpty()) {
-            lines.add((waiting.isEmpty() ? "Placement: ok" : "Placement: incomplete")
-                    + (nodes.isEmpty() ? "" : " (" + nodes + ")"));
-        }
-        waiting.forEach(wait -> lines.add("! placement: %s of %s would stay pending: %s"
-                .formatted(count(wait.tasks(), "task", "tasks"), wait.service(), wait.reason())));
     }
 
     private static String count(int number, String singular, String plural) {
