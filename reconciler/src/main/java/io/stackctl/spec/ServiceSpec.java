@@ -186,6 +186,10 @@ public record ServiceSpec(
         return ServiceSpecCopy.of(this).restart(other).build();
     }
 
+    public ServiceSpec withUpdate(Rollout other) {
+        return ServiceSpecCopy.of(this).update(other).build();
+    }
+
     public ServiceSpec withContainer(ContainerSpec other) {
         return ServiceSpecCopy.of(this).container(other).build();
     }

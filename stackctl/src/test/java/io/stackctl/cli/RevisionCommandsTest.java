@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.outage.Downtime;
+import io.stackctl.outage.Outage;
 import io.stackctl.plan.Drift;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
@@ -18,6 +20,7 @@ import io.stackctl.plan.Subject;
 import io.stackctl.rehearsal.Forecast;
 import io.stackctl.spec.Rollout;
 import io.stackctl.view.StackPhase;
+import io.stackctl.wire.DowntimeCodec;
 import io.stackctl.wire.ForecastCodec;
 import io.stackctl.wire.PlanCodec;
 import java.io.IOException;
@@ -163,6 +166,29 @@ class RevisionCommandsTest {
         forecast(Forecast.Extent.TOO_LARGE, false, new Forecast.TaskChanges("demo_web", 0, 6, 0, 0, false));
 
         assertThat(diff().out()).contains("Placement: estimated (node-a 2)", "! not checked: the order, nodes");
+        assertThat(diff("-o", "json").out()).contains("\"checked\": false");
+    }
+
+    @Test
+    void everyFormatAnnouncesDowntime() {
+        examplePlan();
+        var outage = new Outage(
+                "web",
+                Outage.Kind.DOWN,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(Outage.Remedy.START_FIRST));
+        cluster.plan = cluster.plan.toBuilder()
+                .setDowntime(DowntimeCodec.toMessage(new Downtime(true, List.of(outage))))
+                .build();
+
+        String line = "! downtime: web is down until its new task is ready; order: start-first avoids that\n";
+        assertThat(diff().out()).contains(line);
+        assertThat(diff("-o", "markdown").out()).contains(line);
+        assertThat(diff("-o", "json").out())
+                .contains(
+                        "\"checked\": true", "\"kind\": \"down\"", "\"remedy\": \"start-first\"", "\"network\": null");
     }
 
     @Test

@@ -22,6 +22,7 @@ final class Modules {
         "io.stackctl.storage..",
         "io.stackctl.standby..",
         "io.stackctl.rollout..",
+        "io.stackctl.outage..",
         "io.stackctl.rehearsal..",
         "io.stackctl.identity..",
         "io.stackctl.backup..",

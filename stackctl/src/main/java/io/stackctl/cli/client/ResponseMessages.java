@@ -13,6 +13,7 @@ import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.DowntimeCodec;
 import io.stackctl.wire.ForecastCodec;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.Pairs;
@@ -110,7 +111,8 @@ public final class ResponseMessages {
                 List.copyOf(reply.getWarningsList()),
                 List.copyOf(reply.getUncheckedList()),
                 ResponseCodec.unresolvedImages(reply),
-                ForecastCodec.read(reply));
+                ForecastCodec.read(reply),
+                DowntimeCodec.read(reply.getDowntime()));
     }
 
     static Responses.ServiceChangeResult service(ServiceReply reply) throws DecodeException {

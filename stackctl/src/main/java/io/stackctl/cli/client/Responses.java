@@ -7,6 +7,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
+import io.stackctl.outage.Downtime;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
@@ -44,7 +45,8 @@ public final class Responses {
             List<String> warnings,
             List<String> uncheckedServices,
             SortedMap<String, String> unresolvedImages,
-            Optional<Forecast> forecast) {}
+            Optional<Forecast> forecast,
+            Downtime downtime) {}
 
     /**
      * The result of creating or updating a service.

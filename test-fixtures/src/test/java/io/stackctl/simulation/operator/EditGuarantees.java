@@ -2,6 +2,7 @@ package io.stackctl.simulation.operator;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.outage.Outage;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.spec.Mode;
@@ -55,6 +56,7 @@ public final class EditGuarantees {
         checkNoRequestFails(rollout);
         checkSpread(rollout);
         checkPlan(rollout);
+        checkAnnouncement(rollout);
     }
 
     /** A plan assumes that the new version works. */
@@ -62,6 +64,32 @@ public final class EditGuarantees {
         if (rollout.converged()) {
             rollout.tasks().check(rollout.after(), coverage);
         }
+    }
+
+    private void checkAnnouncement(ObservedRollout rollout) {
+        if (!AnnouncedDowntime.isComparable(rollout)) {
+            return;
+        }
+        var announced = AnnouncedDowntime.of(rollout);
+        announced.check();
+        coverage.count(announced.outages().isEmpty() ? "no downtime announced" : "downtime announced");
+        if (!rollout.isRollback()) {
+            announced.advised().ifPresent(advised -> checkAdvice(rollout.from(), advised));
+        }
+    }
+
+    /** With the advised setting, the service stays up. The edit may still remove an address. */
+    private void checkAdvice(ServiceSpec original, ServiceSpec advised) {
+        var cluster = new EditedCluster(seed);
+        Violation.unless(cluster.deploy(original, original).isPresent(), "the baseline is refused");
+        Optional<ObservedRollout> retry = cluster.deploy(original, advised).filter(ObservedRollout::converged);
+        Violation.unless(retry.isPresent(), "the advised deploy does not converge");
+        var announced = AnnouncedDowntime.of(retry.get());
+        announced.check();
+        Violation.unless(
+                announced.outages().stream().noneMatch(outage -> outage.kind() == Outage.Kind.DOWN),
+                "the service is down despite the advised setting");
+        coverage.count("advice followed");
     }
 
     private void checkNoRequestFails(ObservedRollout rollout) {

@@ -100,7 +100,8 @@ final class EditedCluster {
 
     private Optional<ObservedRollout> observe(
             Request<StackRequests.Deployed> request, boolean isRollback, ServiceSpec from, ServiceSpec to) {
-        ClusterState before = world.state;
+        // A rehearsal starts at the time of its state, which must not precede that of its plan.
+        ClusterState before = world.state.restoredAs(world.state.revision(), world.now);
         var log = new RequestLog(world, routes);
         Optional<StackRequests.Deployed> reply = handlers.query(request);
         if (reply.isEmpty()) {
@@ -128,6 +129,7 @@ final class EditedCluster {
                 before,
                 world.state,
                 converged,
+                log.routes(),
                 log.failures(),
                 unreachable,
                 witness));

@@ -17,6 +17,7 @@ import java.util.Set;
  * What an accepted deploy or rollback announced, and what then happened until the cluster came to rest.
  *
  * @param converged whether the command reached {@code to}, instead of pausing or being undone
+ * @param served the routes that worked before the command
  * @param interrupted the routes that worked before the command and then lost a request, each with its first failure
  * @param unreachable the routes of {@code to} that do not work at the end
  * @param tasks the tasks that started, for comparison with the plan
@@ -29,6 +30,7 @@ record ObservedRollout(
         ClusterState before,
         ClusterState after,
         boolean converged,
+        Set<Route> served,
         Map<Route, String> interrupted,
         Set<Route> unreachable,
         WholePlanHappens tasks) {

@@ -8,8 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Sends requests from every node after every event, and records the first failure of each route. */
 final class RequestLog implements Invariant {
@@ -34,6 +37,10 @@ final class RequestLog implements Invariant {
                 failures.put(client.route(), client + " after " + millis + " ms (" + client.send() + ")");
             }
         }
+    }
+
+    Set<Route> routes() {
+        return clients.stream().map(Client::route).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     Map<Route, String> failures() {

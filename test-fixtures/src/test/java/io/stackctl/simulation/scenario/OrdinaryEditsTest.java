@@ -37,7 +37,8 @@ class OrdinaryEditsTest {
             assertThat(coverage.counted())
                     .containsKeys("converged", "failed", "refused or unchanged")
                     .containsKeys("no request failed", "documented outage", "spread compared")
-                    .containsKeys("whole plan compared", "nodes compared");
+                    .containsKeys("whole plan compared", "nodes compared")
+                    .containsKeys("downtime announced", "no downtime announced");
         }
     }
 
@@ -58,6 +59,8 @@ class OrdinaryEditsTest {
             GLOBAL      | placement.constraints.value west; container.image good:2 | converged
             GLOBAL      | placement.constraints.value west; container.image broken:1 | failed
             STOP_FIRST  | container.image good:2; mode.Replicated.replicas 1 | converged
+            START_FIRST | networks.network two                          | downtime announced
+            ONE_REPLICA | container.image good:2; update.order STOP_FIRST | advice followed
             """)
     void commonEditsKeepTheGuarantees(EditCase.Baseline baseline, String edits, String outcome) {
         Coverage coverage = assertAllPass(LongStream.of(0), _ -> new EditCase(baseline, EditCase.parse(edits)));

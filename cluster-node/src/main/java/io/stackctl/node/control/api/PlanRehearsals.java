@@ -2,10 +2,14 @@ package io.stackctl.node.control.api;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.control.containment.Bug;
+import io.stackctl.outage.Downtime;
+import io.stackctl.outage.Outages;
+import io.stackctl.outage.ServingHistory;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.rehearsal.Forecast;
 import io.stackctl.rehearsal.Rehearsal;
 import io.stackctl.rehearsal.RehearsedPlan;
+import io.stackctl.wire.DowntimeCodec;
 import io.stackctl.wire.ForecastCodec;
 import io.stackctl.wire.PlanCodec;
 import io.stackctl.wire.proto.PlanMessage;
@@ -13,6 +17,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +46,7 @@ final class PlanRehearsals {
     /** Returns the plan's message, with what its rehearsal shows or why there was none. */
     PlanMessage describe(ClusterState state, StackPlan plan) throws InterruptedException {
         if (plan.isEmpty()) {
-            return PlanCodec.toMessage(plan);
+            return withDowntime(PlanCodec.toMessage(plan), Downtime.NONE);
         }
         if (!turns.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
             return toMessage(RehearsedPlan.estimated(state, plan, Forecast.Extent.BUSY));
@@ -59,7 +64,19 @@ final class PlanRehearsals {
     @SuppressWarnings(
             "ThreadPriorityCheck") // Virtual threads are not preempted, and agent sessions share the carriers.
     private static PlanMessage rehearse(ClusterState state, StackPlan plan) {
-        return toMessage(RehearsedPlan.of(state, plan, Rehearsal.WORK_LIMIT, _ -> Thread.yield()));
+        Consumer<ClusterState> yielding = _ -> Thread.yield();
+        var history = new ServingHistory(plan.stack());
+        RehearsedPlan rehearsed = RehearsedPlan.of(state, plan, Rehearsal.WORK_LIMIT, history.andThen(yielding));
+        return withDowntime(
+                toMessage(rehearsed),
+                Outages.of(state, plan, history, rehearsed.forecast().extent(), yielding));
+    }
+
+    /** A message without downtime reads as unchecked. */
+    private static PlanMessage withDowntime(PlanMessage message, Downtime downtime) {
+        return message.toBuilder()
+                .setDowntime(DowntimeCodec.toMessage(downtime))
+                .build();
     }
 
     private static PlanMessage toMessage(RehearsedPlan rehearsed) {

@@ -47,6 +47,7 @@ final class PlanRehearsalsTest {
         PlanMessage message = new PlanRehearsals().describe(state, plan);
 
         assertThat(message.getId()).isEqualTo(plan.id());
+        assertThat(message.getDowntime().getChecked()).isTrue();
         assertThat(ForecastCodec.read(message))
                 .contains(
                         new Forecast(Extent.COMPLETE, List.of(new TaskChanges("shop_web", 0, 2, 3, 2, false)), false));

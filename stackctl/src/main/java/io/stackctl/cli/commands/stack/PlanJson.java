@@ -1,6 +1,8 @@
 package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.client.Responses.Preview;
+import io.stackctl.outage.Downtime;
+import io.stackctl.outage.Outage;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
@@ -69,6 +71,7 @@ final class PlanJson {
                                         .put("reason", Value.of(waiting.reason()))
                                         .value()));
         json.put("rehearsal", preview.forecast().map(PlanJson::rehearsal).orElseGet(Value::nothing));
+        json.put("downtime", downtime(preview.downtime()));
         return Json.indented(json.value()) + "\n";
     }
 
@@ -124,6 +127,25 @@ final class PlanJson {
                 .put("removed", Value.of(tasks.removed()))
                 .put("stopped_first", Value.of(tasks.stoppedFirst()))
                 .put("lacks_nodes", Value.of(tasks.lacksNodes()))
+                .value();
+    }
+
+    private static Value downtime(Downtime downtime) {
+        return new PlanJson()
+                .put("checked", Value.of(downtime.checked()))
+                .put("outages", items(downtime.outages(), PlanJson::outage))
+                .value();
+    }
+
+    private static Value outage(Outage outage) {
+        return new PlanJson()
+                .put("service", Value.of(outage.service()))
+                .put("kind", Value.of(outage.kind().text()))
+                .put("addresses", Value.of(outage.addresses()))
+                .put("network", valueOrNull(outage.network()))
+                .put("successor", valueOrNull(outage.successor()))
+                .put("remedy", valueOrNull(outage.remedy().map(Outage.Remedy::text)))
+                .put("message", Value.of(outage.message()))
                 .value();
     }
 

@@ -4,6 +4,7 @@ import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.client.Responses.Preview;
 import io.stackctl.cli.output.Markdown;
 import io.stackctl.cli.progress.Expectation;
+import io.stackctl.outage.Downtime;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
@@ -29,6 +30,7 @@ public final class PlanPrinter {
 
     private final StackPlan plan;
     private final ForecastText forecast;
+    private final Downtime downtime;
     private final List<String> uncheckedServices;
     private final List<String> notes;
     private final List<String> lines = new ArrayList<>();
@@ -41,6 +43,7 @@ public final class PlanPrinter {
         this.redaction = showValues ? UnaryOperator.identity() : FreeTextFields::hide;
         this.plan = preview.plan();
         this.forecast = new ForecastText(plan, preview.forecast());
+        this.downtime = preview.downtime();
         this.uncheckedServices = preview.uncheckedServices();
         this.notes = Stream.concat(preview.warnings().stream().map("! "::concat), notes.stream())
                 .toList();
@@ -80,7 +83,7 @@ public final class PlanPrinter {
     static List<String> rollbackSteps(String stack, List<PlanStep> steps) {
         var plan = new StackPlan(stack, "", 0, 0, steps, List.of(), PlacementPreview.NOTHING, List.of());
         var printer = new PlanPrinter(
-                new Preview(plan, List.of(), List.of(), Immutable.emptyMap(), Optional.empty()),
+                new Preview(plan, List.of(), List.of(), Immutable.emptyMap(), Optional.empty(), Downtime.UNKNOWN),
                 List.of(),
                 false,
                 Map.of());
@@ -103,6 +106,7 @@ public final class PlanPrinter {
             addDrift();
             lines.addAll(notes);
             addVolumes();
+            addDowntime();
             return lines;
         }
         lines.add(plan.stack() + "  revision " + plan.from() + " -> " + plan.to() + " (not applied)");
@@ -111,6 +115,7 @@ public final class PlanPrinter {
         lines.addAll(notes);
         addVolumes();
         lines.addAll(forecast.placement());
+        addDowntime();
         lines.addAll(dataLoss);
         var summary = plan.summary();
         lines.add("Plan: %d to create, %d to change (%s), %d to remove.   plan %s"
@@ -241,6 +246,10 @@ public final class PlanPrinter {
                         field.after().orElse("absent"),
                         field.before().orElse("absent"),
                         plan.from());
+    }
+
+    private void addDowntime() {
+        downtime.outages().forEach(outage -> lines.add("! downtime: " + outage.message()));
     }
 
     private void addVolumes() {

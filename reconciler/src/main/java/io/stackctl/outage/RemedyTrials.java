@@ -1,0 +1,126 @@
+package io.stackctl.outage;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Slot;
+import io.stackctl.outage.Outage.Remedy;
+import io.stackctl.plan.StackPlan;
+import io.stackctl.rehearsal.Rehearsal;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.WrittenStorage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** Rehearses a plan again with other rollout settings, so that a setting is advised only if it keeps the service up. */
+final class RemedyTrials {
+    /** Advice matters less than the outage itself, so it gets a smaller share of the time. */
+    private static final long WORK_LIMIT = Rehearsal.WORK_LIMIT / 8;
+
+    private final ClusterState before;
+    private final StackPlan plan;
+    private final ClusterState after;
+    private final List<ServiceVersion> down;
+    private final Consumer<ClusterState> observer;
+    private final Map<String, Remedy> remedies = new TreeMap<>();
+
+    private RemedyTrials(
+            ClusterState before,
+            StackPlan plan,
+            ClusterState after,
+            List<ServiceVersion> down,
+            Consumer<ClusterState> observer) {
+        this.before = before;
+        this.plan = plan;
+        this.after = after;
+        this.down = down;
+        this.observer = observer;
+    }
+
+    /**
+     * Returns the remedies that work, by the short name of the service.
+     *
+     * @param after the last state of the plan's own rehearsal
+     * @param down the current versions of the services that were down in it
+     */
+    static Map<String, Remedy> run(
+            ClusterState before,
+            StackPlan plan,
+            ClusterState after,
+            List<ServiceVersion> down,
+            Consumer<ClusterState> observer) {
+        var trials = new RemedyTrials(before, plan, after, down, observer);
+        trials.attempt(
+                Remedy.START_FIRST,
+                trials::mayOverlap,
+                update -> with(update, update.parallelism(), Rollout.Order.START_FIRST));
+        trials.attempt(Remedy.LOWER_PARALLELISM, trials::hasSeveralReplicas, update -> with(update, 1, update.order()));
+        return trials.remedies;
+    }
+
+    private void attempt(Remedy remedy, Predicate<ServiceVersion> applies, UnaryOperator<Rollout> edit) {
+        var changes = new ArrayList<>(plan.changes());
+        var tried = new ArrayList<ServiceVersion>();
+        for (ServiceVersion old : down) {
+            Service next = next(old);
+            ServiceSpec spec = after.spec(next);
+            Rollout edited = edit.apply(spec.update());
+            if (!remedies.containsKey(old.shortName()) && !edited.equals(spec.update()) && applies.test(old)) {
+                changes.add(new Change.PutSpec(next.spec(), spec.withUpdate(edited)));
+                tried.add(old);
+            }
+        }
+        if (tried.isEmpty()) {
+            return;
+        }
+        var history = new ServingHistory(plan.stack());
+        var edited = new StackPlan(
+                plan.stack(), plan.id(), plan.from(), plan.to(), plan.steps(), plan.drift(), plan.placement(), changes);
+        ClusterState end = Rehearsal.run(before, edited, WORK_LIMIT, history.andThen(observer))
+                .state();
+        tried.stream()
+                .filter(old -> !history.wasDown(old.id()) && isUpdated(end, next(old)))
+                .forEach(old -> remedies.put(old.shortName(), remedy));
+    }
+
+    private static boolean isUpdated(ClusterState state, Service wanted) {
+        return state.services()
+                .get(wanted.id())
+                .filter(service -> service.version().equals(wanted.version()))
+                .filter(service -> service.progress() instanceof Progress.Settled)
+                .isPresent();
+    }
+
+    /** Two tasks on one volume can corrupt it. A task with a host port could overlap only by leaving its clients' node. */
+    private boolean mayOverlap(ServiceVersion old) {
+        ServiceVersion next = ServiceVersion.of(after, next(old));
+        return !old.hasHostPort() && !next.hasHostPort() && !hasStorage(old.spec()) && !hasStorage(next.spec());
+    }
+
+    private static boolean hasStorage(ServiceSpec spec) {
+        return spec.container().mounts().stream().anyMatch(MountSpec.Volume.class::isInstance)
+                || !WrittenStorage.of(spec, new Slot.Replica(1)).isEmpty();
+    }
+
+    private boolean hasSeveralReplicas(ServiceVersion old) {
+        return !old.spec().mode().equals(new Mode.Replicated(1));
+    }
+
+    private Service next(ServiceVersion old) {
+        return after.services().get(old.id()).orElseThrow();
+    }
+
+    private static Rollout with(Rollout update, int parallelism, Rollout.Order order) {
+        return new Rollout(
+                parallelism, update.delay(), update.monitor(), update.maxFailureRatio(), update.onFailure(), order);
+    }
+}
