@@ -27,7 +27,12 @@ final class Replacement {
 
     /** Whether the slot has a serving task. */
     static boolean hasServingTask(TickDraft draft, Place place) {
-        return place.tasks().stream().anyMatch(task -> isServing(draft, task));
+        for (Task task : place.tasks()) {
+            if (isServing(draft, task)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A task on a lost node can still be in the load balancers, but does not count. */
@@ -166,10 +171,12 @@ final class Replacement {
     static void dropUnneeded(TickDraft draft, Service service) {
         for (var place : draft.slotIndex(service).places()) {
             var staying = place.occupants();
+            if (staying.size() < 2) {
+                continue;
+            }
             boolean allOutdated = staying.stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task));
-            boolean oldestIsCurrent =
-                    !staying.isEmpty() && !OutdatedTasks.isOutdated(draft, service, staying.getFirst());
-            if (staying.size() < 2 || !(allOutdated || oldestIsCurrent) || leavesLostNode(draft, staying)) {
+            boolean oldestIsCurrent = !OutdatedTasks.isOutdated(draft, service, staying.getFirst());
+            if (!(allOutdated || oldestIsCurrent) || leavesLostNode(draft, staying)) {
                 continue;
             }
             var kept = allOutdated ? bestTask(place).orElseThrow() : staying.getFirst();

@@ -10,7 +10,9 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Workload;
 import io.stackctl.cluster.reason.WaitReason;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /*
  * Stages see a state that includes all changes so far, which is cheap because tables share structure. Writes are
@@ -34,6 +37,9 @@ import java.util.TreeMap;
  * The transaction that a tick is building: the resulting state, the modified objects, and the timers for later ticks.
  */
 final class TickDraft {
+    /** Stages ask for the spec of the same service several times for each of its tasks. */
+    private record SpecLookup(Service service, Table<SpecKey, ServiceSpec> specs, ServiceSpec spec) {}
+
     private final ClusterState before;
     private final Observed observed;
     private final Ids ids;
@@ -46,6 +52,7 @@ final class TickDraft {
     private final NetworkNames networks;
     private final VolumeScheduler volumes;
     private ClusterState state;
+    private @Nullable SpecLookup lastLookup;
     private int nextOrdinal;
     private int characters;
     private boolean changeLimitReached;
@@ -189,8 +196,12 @@ final class TickDraft {
                 service.id(), id -> SlotIndex.of(state.tasks().of(id)));
     }
 
+    @SuppressWarnings("ReferenceEquality") // Both are immutable, so the same objects give the same result.
     ServiceSpec spec(Service service) {
-        return state.spec(service.spec());
+        if (lastLookup == null || lastLookup.service() != service || lastLookup.specs() != state.specs()) {
+            lastLookup = new SpecLookup(service, state.specs(), state.spec(service));
+        }
+        return lastLookup.spec();
     }
 
     ServiceSpec spec(Task task) {

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
@@ -19,6 +20,7 @@ import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -27,15 +29,22 @@ import java.util.TreeSet;
 
 /** The agents of a rehearsal. Each node that is ready does at once what it is told, and every program works. */
 final class IdealNodes {
+    /**
+     * An ideal node applies a revision as it is written. That saves the tick that would only notice the acknowledgment,
+     * and a value that never changes lets the reconciler's memo skip the services that wait for a timer.
+     */
+    private static final Revision EVERY_REVISION = new Revision(Long.MAX_VALUE);
+
     private final StackId stack;
-    private final NavigableSet<NodeId> ready = new TreeSet<>();
+    private final NavigableMap<NodeId, Observed.NodeSight> ready = new TreeMap<>();
 
     IdealNodes(ClusterState state, StackId stack) {
         this.stack = stack;
+        var sight = new Observed.NodeSight(true, EVERY_REVISION, state.at());
         state.nodes()
                 .values()
                 .filter(node -> node.status().state() == Node.State.READY)
-                .forEach(node -> ready.add(node.id()));
+                .forEach(node -> ready.put(node.id(), sight));
     }
 
     static List<Service> servicesOf(ClusterState state, StackId stack) {
@@ -46,11 +55,8 @@ final class IdealNodes {
                 .toList();
     }
 
-    SortedMap<NodeId, Observed.NodeSight> sights(ClusterState state, Instant now) {
-        var sight = new Observed.NodeSight(true, state.revision(), now);
-        var sights = new TreeMap<NodeId, Observed.NodeSight>();
-        ready.forEach(node -> sights.put(node, sight));
-        return sights;
+    SortedMap<NodeId, Observed.NodeSight> sights() {
+        return ready;
     }
 
     /** The status reports with which the agents respond to the state. */
@@ -64,7 +70,7 @@ final class IdealNodes {
                 Phase goal = goal(task, exits);
                 if (task.alive()
                         && task.phase().compareTo(goal) < 0
-                        && task.node().filter(ready::contains).isPresent()) {
+                        && task.node().filter(ready::containsKey).isPresent()) {
                     task.applyStatusReport(report(state, task, goal, now))
                             .ifPresent(reported -> changes.add(new Change.PutTask(reported)));
                 }
