@@ -11,6 +11,7 @@ import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.run.RunTemplates;
+import io.stackctl.report.TaskFailureCause;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.List;

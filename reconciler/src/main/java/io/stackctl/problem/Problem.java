@@ -3,6 +3,7 @@ package io.stackctl.problem;
 import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.report.TaskFailureCause;
 import io.stackctl.template.TerminalText;
 import java.time.Instant;
 import java.util.Locale;

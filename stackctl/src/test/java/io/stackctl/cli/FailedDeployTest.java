@@ -6,12 +6,12 @@ import static io.stackctl.cli.Samples.status;
 import static io.stackctl.cli.Samples.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.StackRevision.Result;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
 import io.stackctl.spec.Mode;
 import io.stackctl.view.StackPhase;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
 import io.grpc.stub.StreamObserver;
-import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.report.ServiceState;
 import io.stackctl.wire.proto.OperateReply;
 import io.stackctl.wire.proto.OperateRequest;
 import io.stackctl.wire.proto.OperatedServiceMessage;

@@ -1,10 +1,10 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.report.ServiceState;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.SpecCodec;

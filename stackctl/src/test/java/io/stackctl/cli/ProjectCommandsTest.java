@@ -2,8 +2,8 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Phase;
+import io.stackctl.report.ServiceState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Desired;
@@ -21,6 +19,8 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.EndpointMode;

@@ -6,10 +6,10 @@ import static io.stackctl.cli.Samples.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.report.StackStatus;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.ContentSummaryMessage;

@@ -29,6 +29,7 @@ final class Modules {
         "io.stackctl.option..",
         "io.stackctl.text..",
         "io.stackctl.problem..",
+        "io.stackctl.report..",
         "io.stackctl.plan..",
         "io.stackctl.policy..",
         "io.stackctl.view..",

@@ -1,7 +1,6 @@
 package io.stackctl.cli.client;
 
 import io.stackctl.cli.client.state.BackupOverview;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Stack;
@@ -10,6 +9,7 @@ import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
 import io.stackctl.problem.VolumeProblems;
 import io.stackctl.release.Release;
+import io.stackctl.report.ServiceState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

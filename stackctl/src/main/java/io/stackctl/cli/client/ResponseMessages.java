@@ -1,7 +1,5 @@
 package io.stackctl.cli.client;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
@@ -11,6 +9,8 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.DowntimeCodec;

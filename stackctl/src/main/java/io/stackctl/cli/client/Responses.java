@@ -1,6 +1,5 @@
 package io.stackctl.cli.client;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
@@ -12,6 +11,8 @@ import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.rehearsal.Forecast;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.ServiceState;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +38,12 @@ public final class Responses {
             List<PlanStep> steps,
             List<String> warnings,
             List<String> uncheckedServices,
-            List<DataLoss> dataLoss) {}
+            List<DataLoss> dataLoss) {
+        public Expectation expectation() {
+            return new Expectation(
+                    revision, stackRevision, changed, steps, uncheckedServices, false, changed && steps.isEmpty());
+        }
+    }
 
     /** The plan of a deploy. {@code warnings} and {@code uncheckedServices} are as in {@link DeployResult}. */
     public record Preview(
@@ -62,7 +68,12 @@ public final class Responses {
             boolean changed,
             List<PlanStep> steps,
             List<String> warnings,
-            List<String> uncheckedServices) {}
+            List<String> uncheckedServices) {
+        /** The service's version takes the place of the stack revision. */
+        public Expectation expectation() {
+            return new Expectation(revision, version, changed, steps, uncheckedServices, false, false);
+        }
+    }
 
     /** A stack with the number of its services. */
     public record StackSummary(Stack stack, int services) {}

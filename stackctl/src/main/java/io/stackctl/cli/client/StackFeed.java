@@ -5,7 +5,7 @@ import io.grpc.stub.BlockingClientCall;
 import io.stackctl.cli.client.call.Calls;
 import io.stackctl.cli.client.call.Reconnection;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.StackStatus;
+import io.stackctl.report.StackStatus;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.StackStatusMessage;

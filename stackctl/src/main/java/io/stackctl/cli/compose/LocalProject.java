@@ -2,11 +2,11 @@ package io.stackctl.cli.compose;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.StackNames;
 import io.stackctl.compose.Reading;
+import io.stackctl.report.ServiceState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,14 +3,14 @@ package io.stackctl.cli.framework;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.listing.NodeConditions;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.listing.TaskRows;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.Output;
-import io.stackctl.cli.progress.HeldUpdates;
 import io.stackctl.cli.progress.NextRuns;
+import io.stackctl.report.HeldUpdates;
+import io.stackctl.report.ServiceState;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

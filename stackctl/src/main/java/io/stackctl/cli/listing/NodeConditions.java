@@ -1,9 +1,9 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Task;
+import io.stackctl.report.ServiceState;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;

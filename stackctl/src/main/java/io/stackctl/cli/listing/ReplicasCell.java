@@ -1,8 +1,8 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.state.Replicas;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Node;
+import io.stackctl.report.Replicas;
+import io.stackctl.report.ServiceState;
 import io.stackctl.spec.Mode;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.output.Layout;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.report.ServiceState;
 import io.stackctl.template.Value;
 import java.time.Instant;
 import java.util.ArrayList;

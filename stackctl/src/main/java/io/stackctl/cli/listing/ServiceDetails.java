@@ -1,8 +1,8 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.inspect.DefaultValues;
 import io.stackctl.inspect.KnownObjects;
+import io.stackctl.report.ServiceState;
 import io.stackctl.template.Value;
 import io.stackctl.wire.engine.SubmittedJson;
 

@@ -1,10 +1,10 @@
 package io.stackctl.cli.listing;
 
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.output.Layout;
 import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cli.output.PortsCell;
+import io.stackctl.report.ServiceState;
 import io.stackctl.template.Value;
 import java.util.List;
 

@@ -2,12 +2,12 @@ package io.stackctl.cli.listing;
 
 import static io.stackctl.inspect.SpecDetails.word;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.inspect.ContainerDetails;
 import io.stackctl.inspect.ServiceDetails;
 import io.stackctl.inspect.SpecDetails;
+import io.stackctl.report.ServiceState;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.NetworkAttachment;

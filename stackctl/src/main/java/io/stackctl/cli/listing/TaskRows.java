@@ -1,7 +1,6 @@
 package io.stackctl.cli.listing;
 
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.output.Layout;
 import io.stackctl.cli.output.NaturalOrder;
@@ -12,6 +11,8 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskWarning;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.TaskWaits;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;

@@ -1,7 +1,7 @@
 package io.stackctl.cli.output;
 
+import io.stackctl.text.BriefDuration;
 import java.time.Duration;
-import java.util.Locale;
 
 /** Formats durations in human-readable and Go-like forms. */
 public final class Durations {
@@ -46,15 +46,6 @@ public final class Durations {
      * 2h3m}.
      */
     public static String brief(Duration duration) {
-        Duration clamped = duration.isNegative() ? Duration.ZERO : duration;
-        if (clamped.toMillis() < 59_950) {
-            String tenths = String.format(Locale.ROOT, "%.1f", clamped.toMillis() / 1000.0);
-            return (tenths.endsWith(".0") ? tenths.substring(0, tenths.length() - 2) : tenths) + "s";
-        }
-        Duration rounded = Duration.ofSeconds(clamped.plusMillis(500).toSeconds());
-        if (rounded.toHours() > 0) {
-            return rounded.toHours() + "h" + (rounded.toMinutesPart() == 0 ? "" : rounded.toMinutesPart() + "m");
-        }
-        return rounded.toMinutes() + "m" + (rounded.toSecondsPart() == 0 ? "" : rounded.toSecondsPart() + "s");
+        return BriefDuration.of(duration);
     }
 }

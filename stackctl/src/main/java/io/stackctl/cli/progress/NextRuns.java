@@ -1,7 +1,7 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.output.Durations;
+import io.stackctl.report.ServiceState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.stackctl.cli.progress;
 
 import io.stackctl.cluster.Task;
+import io.stackctl.report.TaskDescriptions;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,5 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
@@ -10,6 +8,10 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
+import io.stackctl.report.TaskDescriptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,9 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Progress;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,5 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.client.state.Replicas;
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.ServiceView.Mark;
 import io.stackctl.cluster.Phase;
@@ -12,6 +9,12 @@ import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.report.HeldUpdates;
+import io.stackctl.report.Replicas;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.SlotView;
+import io.stackctl.report.StackStatus;
+import io.stackctl.report.TaskDescriptions;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.text.ImageName;

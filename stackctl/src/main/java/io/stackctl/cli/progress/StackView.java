@@ -1,10 +1,11 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cli.progress.ServiceView.Mark;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

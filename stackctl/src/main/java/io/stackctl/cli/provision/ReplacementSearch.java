@@ -1,8 +1,8 @@
 package io.stackctl.cli.provision;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodesNamed;
+import io.stackctl.report.ServiceState;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.volume.VolumeMount;

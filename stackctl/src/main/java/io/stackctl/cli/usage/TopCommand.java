@@ -2,7 +2,6 @@ package io.stackctl.cli.usage;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -10,6 +9,7 @@ import io.stackctl.cli.framework.FormatOptions;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.Output;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.report.ServiceState;
 import io.stackctl.wire.retry.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

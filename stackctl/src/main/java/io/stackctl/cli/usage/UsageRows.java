@@ -1,11 +1,11 @@
 package io.stackctl.cli.usage;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.listing.RowBuilder;
 import io.stackctl.cli.output.Layout;
 import io.stackctl.cli.usage.TopCommand.Grouping;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
+import io.stackctl.report.ServiceState;
 import io.stackctl.template.Value;
 import io.stackctl.text.ByteSizes;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package io.stackctl.cli.wait;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.StackFeed;
-import io.stackctl.cli.client.state.StackStatus;
-import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ServiceProgress;
 import io.stackctl.cli.progress.StackView;
 import io.stackctl.cluster.Stack;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.StackStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,14 +3,15 @@ package io.stackctl.cli.wait;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.StackFeed;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.output.Durations;
-import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressEvents;
-import io.stackctl.cli.progress.RecoveryHints;
 import io.stackctl.cli.progress.StackView;
 import io.stackctl.cluster.Stack;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.NextStep;
+import io.stackctl.report.RecoveryHints;
+import io.stackctl.report.StackStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +80,9 @@ public record AwaitedStack(String name, String verb) implements Awaited {
 
     @Override
     public List<String> recoveryHints(Optional<Stack> history, StackStatus status) {
-        return history.map(stack -> RecoveryHints.ofRollouts(stack, status.services()))
+        return history.map(stack -> RecoveryHints.ofRollouts(stack, status.services()).stream()
+                        .map(NextStep::text)
+                        .toList())
                 .orElse(List.of());
     }
 

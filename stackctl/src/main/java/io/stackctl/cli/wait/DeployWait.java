@@ -3,30 +3,31 @@ package io.stackctl.cli.wait;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.StackFeed;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.listing.NodeConditions;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.output.Durations;
-import io.stackctl.cli.progress.Expectation;
-import io.stackctl.cli.progress.HeldUpdates;
-import io.stackctl.cli.progress.LastServingTask;
 import io.stackctl.cli.progress.Limits;
-import io.stackctl.cli.progress.PartialStatus;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressPrinter;
-import io.stackctl.cli.progress.RecoveryHints;
-import io.stackctl.cli.progress.RolloutWaits;
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.HeldUpdates;
+import io.stackctl.report.LastServingTask;
+import io.stackctl.report.NextStep;
+import io.stackctl.report.PartialStatus;
+import io.stackctl.report.RecoveryHints;
+import io.stackctl.report.RolloutWaits;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
+import io.stackctl.report.Verdict;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.retry.Deadline;
@@ -245,7 +246,9 @@ public final class DeployWait {
                 .orElse("Show the tasks with: " + awaited.progressCommand()));
         if (code == ExitCode.FAILED) {
             hints.addAll(awaited.recoveryHints(awaited.history(client), status));
-            hints.addAll(RecoveryHints.ofEndedTasks(status));
+            hints.addAll(RecoveryHints.ofEndedTasks(status).stream()
+                    .map(NextStep::text)
+                    .toList());
         }
         List<Task> alreadyBroken = failures.inBrokenSlots(failedTasks);
         for (ServiceState service : status.services()) {

@@ -1,17 +1,17 @@
 package io.stackctl.cli.wait;
 
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.progress.RecoveryHints;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.problem.TaskFailureCause;
+import io.stackctl.report.RecoveryHints;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.TaskFailureCause;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;

@@ -1,11 +1,11 @@
 package io.stackctl.cli.wait;
 
 import io.stackctl.cli.progress.Limits;
-import io.stackctl.cli.progress.TaskDescriptions;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.report.TaskDescriptions;
 import io.stackctl.rollout.SlotHealth;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.Responses.DeployResult;
 import io.stackctl.cluster.Revision;
+import io.stackctl.report.Expectation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,6 @@ class ExpectationTest {
     }
 
     private static Expectation withoutSteps(boolean changed) {
-        return Expectation.of(
-                new DeployResult(new Revision(7), 2, changed, List.of(), List.of(), List.of(), List.of()));
+        return new DeployResult(new Revision(7), 2, changed, List.of(), List.of(), List.of(), List.of()).expectation();
     }
 }

@@ -8,7 +8,6 @@ import static io.stackctl.cli.Samples.status;
 import static io.stackctl.cli.Samples.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
@@ -19,6 +18,8 @@ import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Subject;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.StackStatus;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;

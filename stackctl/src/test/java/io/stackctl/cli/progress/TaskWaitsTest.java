@@ -4,10 +4,11 @@ import static io.stackctl.cli.Samples.service;
 import static io.stackctl.cli.Samples.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.TaskDescriptions;
 import org.junit.jupiter.api.Test;
 
 /** The reason that progress output, {@code ps} and the dashboard show for a task that is not running yet. */

@@ -12,13 +12,15 @@ import static io.stackctl.cli.Samples.taskOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.Samples;
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
+import io.stackctl.report.Verdict;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 import io.stackctl.view.StackPhase;

@@ -1,6 +1,6 @@
 package io.stackctl.cli.client;
 
-import io.stackctl.cli.client.state.StackStatus;
+import io.stackctl.report.StackStatus;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.StackStatusMessage;
 

@@ -1,6 +1,5 @@
 package io.stackctl.simulation.engine;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.ClusterState;
@@ -11,6 +10,7 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.report.ServiceState;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Pace;
 import io.stackctl.spec.PortSpec;

@@ -1,6 +1,5 @@
 package io.stackctl.simulation.engine;
 
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
@@ -21,6 +20,7 @@ import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.StageTrace;
 import io.stackctl.reconcile.Tick;
+import io.stackctl.report.StackStatus;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Pace;
 import io.stackctl.spec.Restart;

@@ -1,6 +1,5 @@
 package io.stackctl.simulation.engine;
 
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Applied;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;
@@ -15,6 +14,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.node.store.LogFormat;
+import io.stackctl.report.StackStatus;
 import io.stackctl.simulation.invariant.Invariant;
 import io.stackctl.simulation.invariant.Invariants;
 import io.stackctl.simulation.invariant.Violation;

@@ -1,9 +1,6 @@
 package io.stackctl.simulation.invariant;
 
 import io.stackctl.cli.client.StatusReader;
-import io.stackctl.cli.client.state.StackStatus;
-import io.stackctl.cli.progress.Expectation;
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
@@ -14,6 +11,9 @@ import io.stackctl.plan.Effect;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.StackStatus;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.EditScenario;
 import io.stackctl.spec.Constraint;

@@ -1,6 +1,5 @@
 package io.stackctl.simulation.invariant;
 
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
@@ -12,6 +11,7 @@ import io.stackctl.plan.Effect;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.report.Verdict;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.simulation.engine.FaultRates;

@@ -1,8 +1,8 @@
 package io.stackctl.simulation.invariant;
 
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.Handlers;
 import io.stackctl.simulation.operator.Operator;

@@ -1,11 +1,11 @@
 package io.stackctl.simulation.invariant;
 
 import io.stackctl.cli.client.StatusReader;
-import io.stackctl.cli.progress.Expectation;
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Stack;
 import io.stackctl.node.control.StatusWriter;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.view.StackPhase;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.stackctl.simulation.invariant;
 
 import io.stackctl.cli.client.StatusReader;
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
-import io.stackctl.cli.progress.Expectation;
-import io.stackctl.cli.progress.ServiceHealth;
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.node.control.StatusWriter;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.ServiceHealth;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.EditScenario;
 import io.stackctl.view.StackPhase;

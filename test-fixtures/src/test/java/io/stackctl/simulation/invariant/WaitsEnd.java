@@ -1,14 +1,14 @@
 package io.stackctl.simulation.invariant;
 
 import io.stackctl.cli.client.StatusReader;
-import io.stackctl.cli.client.state.StackStatus;
-import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.StackView;
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.node.control.StatusWriter;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.StackStatus;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
 import java.util.List;
 import java.util.Optional;

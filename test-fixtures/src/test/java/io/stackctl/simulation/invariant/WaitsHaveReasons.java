@@ -1,7 +1,7 @@
 package io.stackctl.simulation.invariant;
 
-import io.stackctl.cli.listing.TaskWaits;
 import io.stackctl.cluster.Phase;
+import io.stackctl.report.TaskWaits;
 import io.stackctl.simulation.engine.World;
 import java.time.Duration;
 

@@ -2,7 +2,6 @@ package io.stackctl.simulation.operator;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Service;
@@ -20,6 +19,7 @@ import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.AlteredRecords;
 import io.stackctl.simulation.engine.FaultInjector;
 import io.stackctl.simulation.engine.Images;

@@ -1,9 +1,6 @@
 package io.stackctl.simulation.operator;
 
 import io.stackctl.cli.client.StatusReader;
-import io.stackctl.cli.progress.Expectation;
-import io.stackctl.cli.progress.PartialStatus;
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
@@ -16,6 +13,9 @@ import io.stackctl.node.control.StatusWriter;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.PartialStatus;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Invariant;

@@ -3,8 +3,6 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.StatusReader;
-import io.stackctl.cli.progress.Expectation;
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
@@ -13,6 +11,8 @@ import io.stackctl.cluster.TaskId;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.StatusWriter;
 import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.Requests;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.Mode;

@@ -4,12 +4,12 @@ import static io.stackctl.simulation.scenario.ReleaseSteps.deploy;
 import static io.stackctl.simulation.scenario.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import io.stackctl.simulation.operator.StackFile;

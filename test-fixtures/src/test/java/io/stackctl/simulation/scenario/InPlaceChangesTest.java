@@ -2,7 +2,6 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
@@ -12,6 +11,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Planned;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.Agent;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.Operator;

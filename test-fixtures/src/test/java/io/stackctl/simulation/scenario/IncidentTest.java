@@ -2,7 +2,6 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
@@ -12,6 +11,7 @@ import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.StackRollback;
 import io.stackctl.release.ReleaseState;
 import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import io.stackctl.view.StackPhase;

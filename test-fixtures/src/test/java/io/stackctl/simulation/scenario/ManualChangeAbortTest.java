@@ -3,9 +3,9 @@ package io.stackctl.simulation.scenario;
 import static io.stackctl.simulation.scenario.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.StackRevision.OnFailure;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import java.util.Optional;

@@ -3,8 +3,6 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.StatusReader;
-import io.stackctl.cli.progress.Expectation;
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
@@ -15,6 +13,8 @@ import io.stackctl.node.control.StatusWriter;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.StackRollback;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.Requests;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.ServiceSpec;

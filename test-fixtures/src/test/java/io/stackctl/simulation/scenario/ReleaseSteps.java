@@ -2,10 +2,10 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.StackRevision.OnFailure;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseState;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;

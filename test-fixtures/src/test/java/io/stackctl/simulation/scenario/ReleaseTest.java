@@ -4,7 +4,6 @@ import static io.stackctl.simulation.scenario.ReleaseSteps.deploy;
 import static io.stackctl.simulation.scenario.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
@@ -15,6 +14,7 @@ import io.stackctl.event.ClusterEvents;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.release.ReleaseState;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Invariant;
 import io.stackctl.simulation.operator.Handlers;

@@ -3,11 +3,11 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.StatusReader;
-import io.stackctl.cli.progress.RolloutWaits;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.StatusWriter;
+import io.stackctl.report.RolloutWaits;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.simulation.engine.Requests;
 import io.stackctl.simulation.engine.World;

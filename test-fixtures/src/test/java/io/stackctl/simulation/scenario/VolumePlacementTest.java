@@ -4,7 +4,6 @@ import static io.stackctl.simulation.scenario.ReleaseSteps.deploy;
 import static io.stackctl.simulation.scenario.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
@@ -16,6 +15,7 @@ import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.plan.PlacementPreview;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.AgentVolumes;
 import io.stackctl.simulation.invariant.DataStays;
 import io.stackctl.simulation.operator.DataLedger;

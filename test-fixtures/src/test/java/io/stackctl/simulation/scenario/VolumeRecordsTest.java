@@ -3,8 +3,8 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.StatusReader;
-import io.stackctl.cli.progress.ServiceHealth;
 import io.stackctl.node.control.StatusWriter;
+import io.stackctl.report.ServiceHealth;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import io.stackctl.volume.VolumeCondition;

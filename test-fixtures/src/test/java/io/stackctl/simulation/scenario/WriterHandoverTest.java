@@ -3,7 +3,6 @@ package io.stackctl.simulation.scenario;
 import static io.stackctl.simulation.scenario.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
@@ -11,6 +10,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.StackRevision.OnFailure;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.report.Verdict;
 import io.stackctl.simulation.invariant.OneWriter;
 import io.stackctl.simulation.operator.DataLedger;
 import io.stackctl.simulation.operator.OperatorCommand;

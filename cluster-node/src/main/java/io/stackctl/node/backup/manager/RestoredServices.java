@@ -7,7 +7,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.node.volume.manager.Refusals;
-import io.stackctl.problem.TaskFailureCause;
+import io.stackctl.report.TaskFailureCause;
 import io.stackctl.rollout.StartWatch;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.volume.VolumeMount;

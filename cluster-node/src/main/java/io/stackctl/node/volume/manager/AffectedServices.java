@@ -7,7 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.node.control.loop.Publisher;
-import io.stackctl.problem.TaskFailureCause;
+import io.stackctl.report.TaskFailureCause;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.StartWatch;

@@ -2,7 +2,6 @@ package io.stackctl.cli.commands.dashboard;
 
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.state.BackupOverview;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cluster.Grant;
@@ -12,6 +11,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.inspect.Fields;
 import io.stackctl.problem.Problem;
 import io.stackctl.release.history.AcceptedRevisions;
+import io.stackctl.report.ServiceState;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import java.time.Instant;

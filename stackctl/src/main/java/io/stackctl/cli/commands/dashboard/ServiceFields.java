@@ -1,12 +1,8 @@
 package io.stackctl.cli.commands.dashboard;
 
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.client.state.Replicas;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.listing.Filters;
 import io.stackctl.cli.listing.ServiceRows;
-import io.stackctl.cli.progress.ServiceHealth;
-import io.stackctl.cli.progress.TaskDescriptions;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
@@ -19,6 +15,10 @@ import io.stackctl.inspect.Fields;
 import io.stackctl.release.Release;
 import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.report.Replicas;
+import io.stackctl.report.ServiceHealth;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.TaskDescriptions;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.template.Value;

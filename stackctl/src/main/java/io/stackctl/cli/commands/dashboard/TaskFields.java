@@ -1,10 +1,8 @@
 package io.stackctl.cli.commands.dashboard;
 
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.listing.Cells;
 import io.stackctl.cli.output.NaturalOrder;
-import io.stackctl.cli.progress.TaskDescriptions;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
@@ -12,6 +10,8 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.inspect.Fields;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.TaskDescriptions;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.template.Value;
 import java.time.Instant;

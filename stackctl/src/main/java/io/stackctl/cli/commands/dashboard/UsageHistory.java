@@ -1,10 +1,10 @@
 package io.stackctl.cli.commands.dashboard;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.usage.UsageSamples;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.inspect.Fields;
+import io.stackctl.report.ServiceState;
 import io.stackctl.template.Value;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Instant;

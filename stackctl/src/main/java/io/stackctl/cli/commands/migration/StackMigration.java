@@ -11,7 +11,6 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.Interruption;
-import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
@@ -110,7 +109,7 @@ final class StackMigration {
                             context,
                             client,
                             new AwaitedStack(stack),
-                            Expectation.of(deployed),
+                            deployed.expectation(),
                             printer,
                             wait.rolloutTimeout())
                     .run();

@@ -3,7 +3,6 @@ package io.stackctl.cli.commands.service;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.wait.WaitOptions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -40,6 +39,6 @@ public final class RollbackServiceCommand implements Callable<Integer> {
         var started = client.rollbackService(service);
         context.printLine(service);
         return new ServiceWait(context, client, wait)
-                .run("rollback", started, Expectation.of(started).forRollback());
+                .run("rollback", started, started.expectation().forRollback());
     }
 }

@@ -4,7 +4,6 @@ import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.PreparedDeploy;
 import io.stackctl.cli.compose.StackInput;
@@ -12,7 +11,6 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.Limits;
-import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressPrinters;
 import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
@@ -20,6 +18,7 @@ import io.stackctl.cli.wait.WaitTimeout;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.run.RunTemplates;
+import io.stackctl.report.ServiceState;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -237,7 +236,7 @@ final class RunTemplate {
                             context,
                             client,
                             new AwaitedStack(stack),
-                            Expectation.of(result),
+                            result.expectation(),
                             printer,
                             WaitTimeout.fixed(Optional.of(Limits.WAIT_TIMEOUT)))
                     .ignoring(request.settings().skippedServices())

@@ -2,12 +2,12 @@ package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.diagnostic.Suggestion;
 import io.stackctl.identity.ComposeIdentity;
+import io.stackctl.report.ServiceState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.diagnostic.Suggestion;
+import io.stackctl.report.ServiceState;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,10 +5,10 @@ import io.stackctl.cli.client.Responses.ServiceChangeResult;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.wait.AwaitedService;
 import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.report.Expectation;
 import java.util.List;
 
 /** Waits for a service to converge after it was created or updated. */
@@ -25,7 +25,7 @@ final class ServiceWait {
 
     /** {@code verb} is what the progress output calls the operation, such as {@code creation}. */
     ExitCode run(String verb, ServiceChangeResult changed) throws ClusterException, InterruptedException {
-        return run(verb, changed, Expectation.of(changed));
+        return run(verb, changed, changed.expectation());
     }
 
     ExitCode run(String verb, ServiceChangeResult changed, Expectation expected)
@@ -38,7 +38,7 @@ final class ServiceWait {
     ExitCode runAll(String verb, List<ServiceChangeResult> changes) throws ClusterException, InterruptedException {
         changes.forEach(this::printWarnings);
         for (var changed : changes) {
-            ExitCode code = await(verb, changed, Expectation.of(changed));
+            ExitCode code = await(verb, changed, changed.expectation());
             if (code != ExitCode.SUCCESS) {
                 return code;
             }

@@ -1,11 +1,11 @@
 package io.stackctl.cli.commands.service;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.flags.ServiceFlags;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.SpecCustomizer;
 import io.stackctl.cli.wait.AwaitedService;
+import io.stackctl.report.ServiceState;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

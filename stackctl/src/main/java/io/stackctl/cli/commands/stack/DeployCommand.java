@@ -17,7 +17,6 @@ import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.output.NaturalOrder;
-import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.ProgressPrinters;
 import io.stackctl.cli.transfer.TransferSteps;
@@ -232,7 +231,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
                 }
                 return ExitCode.SUCCESS;
             }
-            return new DeployWait(context, client, awaited, Expectation.of(deployed), printer, wait.rolloutTimeout())
+            return new DeployWait(context, client, awaited, deployed.expectation(), printer, wait.rolloutTimeout())
                     .ignoring(request.settings().skippedServices())
                     .run();
         }

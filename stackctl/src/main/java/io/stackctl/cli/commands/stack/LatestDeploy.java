@@ -1,7 +1,5 @@
 package io.stackctl.cli.commands.stack;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
@@ -11,6 +9,8 @@ import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Subject;
 import io.stackctl.release.Release;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.ServiceState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

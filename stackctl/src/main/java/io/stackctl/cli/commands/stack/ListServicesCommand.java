@@ -1,6 +1,5 @@
 package io.stackctl.cli.commands.stack;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -10,6 +9,7 @@ import io.stackctl.cli.framework.ListOptions;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.listing.ServiceRows;
+import io.stackctl.report.ServiceState;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;

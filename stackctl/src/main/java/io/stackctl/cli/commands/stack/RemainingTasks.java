@@ -1,9 +1,9 @@
 package io.stackctl.cli.commands.stack;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Task;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;

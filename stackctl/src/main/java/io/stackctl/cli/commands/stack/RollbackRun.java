@@ -7,7 +7,6 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
@@ -36,7 +35,7 @@ record RollbackRun(CommandContext context, WaitOptions options, LockOption lockO
                             context,
                             client,
                             new AwaitedStack(stack, command),
-                            Expectation.of(started).forRollback(),
+                            started.expectation().forRollback(),
                             printer,
                             options.rolloutTimeout())
                     .run();

@@ -1,12 +1,8 @@
 package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.output.NaturalOrder;
-import io.stackctl.cli.progress.ServiceHealth;
-import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
@@ -14,6 +10,10 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
+import io.stackctl.report.ServiceHealth;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
+import io.stackctl.report.Verdict;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.view.StackPhase;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.stackctl.cli.commands.stack;
 
-import io.stackctl.cli.client.state.Replicas;
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.listing.RowBuilder;
 import io.stackctl.cli.output.Layout;
-import io.stackctl.cli.progress.ServiceHealth;
 import io.stackctl.problem.Problem;
+import io.stackctl.report.Replicas;
+import io.stackctl.report.ServiceHealth;
+import io.stackctl.report.ServiceState;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.template.Value;
 import java.util.List;

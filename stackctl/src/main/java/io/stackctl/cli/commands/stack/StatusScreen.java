@@ -1,6 +1,5 @@
 package io.stackctl.cli.commands.stack;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.listing.Cells;
 import io.stackctl.cli.listing.RevisionRows;
 import io.stackctl.cli.listing.RowBuilder;
@@ -8,10 +7,6 @@ import io.stackctl.cli.output.Layout;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.Output;
 import io.stackctl.cli.output.WordWrap;
-import io.stackctl.cli.progress.HeldUpdates;
-import io.stackctl.cli.progress.RecoveryHints;
-import io.stackctl.cli.progress.RolloutWaits;
-import io.stackctl.cli.progress.ServiceHealth;
 import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -19,6 +14,12 @@ import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.report.HeldUpdates;
+import io.stackctl.report.NextStep;
+import io.stackctl.report.RecoveryHints;
+import io.stackctl.report.RolloutWaits;
+import io.stackctl.report.ServiceHealth;
+import io.stackctl.report.ServiceState;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.template.TerminalText;
 import io.stackctl.template.Value;
@@ -145,8 +146,12 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
             case FAILED, DEGRADED -> steps.add("Show the tasks with: stackctl ps --no-trunc " + stack.name());
             case CANARY, PAUSED, ROLLED_BACK, QUARANTINED, CONVERGED -> {}
         }
-        steps.addAll(RecoveryHints.ofRollouts(stack, report.services()));
-        steps.addAll(RecoveryHints.ofEndedTasks(report.status()));
+        steps.addAll(RecoveryHints.ofRollouts(stack, report.services()).stream()
+                .map(NextStep::text)
+                .toList());
+        steps.addAll(RecoveryHints.ofEndedTasks(report.status()).stream()
+                .map(NextStep::text)
+                .toList());
         if (report.status().phase() == StackPhase.SETTLED
                 && stack.settledBefore().isPresent()
                 && stack.revisions().getLast().restores().isEmpty()) {

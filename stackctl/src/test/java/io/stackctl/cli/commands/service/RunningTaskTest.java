@@ -5,10 +5,10 @@ import static io.stackctl.cli.Samples.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
+import io.stackctl.report.ServiceState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,5 @@
-package io.stackctl.cli.progress;
+package io.stackctl.report;
 
-import io.stackctl.cli.client.Responses.DeployResult;
-import io.stackctl.cli.client.Responses.ServiceChangeResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
@@ -32,7 +30,7 @@ public record Expectation(
     }
 
     /** Whether the plan creates or changes the service. */
-    boolean changes(String service) {
+    public boolean changes(String service) {
         var subject = new Subject(ObjectKind.SERVICE, service);
         return planUnknown
                 || steps.stream()
@@ -40,7 +38,7 @@ public record Expectation(
                                 && (step instanceof PlanStep.Create || step instanceof PlanStep.Change));
     }
 
-    boolean onlyRestarts(String service) {
+    public boolean onlyRestarts(String service) {
         return steps.stream()
                 .anyMatch(step -> step.onlyRestarts() && step.subject().name().equals(service));
     }
@@ -50,27 +48,10 @@ public record Expectation(
         return new Expectation(revision, stackRevision, changed, steps, uncheckedServices, true, planUnknown);
     }
 
-    /** Returns the expectation for a single service, whose version takes the place of the stack revision. */
-    public static Expectation of(ServiceChangeResult service) {
-        return new Expectation(
-                service.revision(),
-                service.version(),
-                service.changed(),
-                service.steps(),
-                service.uncheckedServices(),
-                false,
-                false);
-    }
-
-    public static Expectation of(DeployResult deployed) {
-        return new Expectation(
-                deployed.revision(),
-                deployed.stackRevision(),
-                deployed.changed(),
-                deployed.steps(),
-                deployed.uncheckedServices(),
-                false,
-                deployed.changed() && deployed.steps().isEmpty());
+    /** Expects what the status already shows, for a reader that has changed nothing. */
+    public static Expectation ofCurrent(StackStatus status) {
+        boolean undone = status.rollbackReason().isPresent();
+        return new Expectation(status.revision(), status.stackRevision() - (undone ? 1 : 0), undone, List.of());
     }
 
     /**

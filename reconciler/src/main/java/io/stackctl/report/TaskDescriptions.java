@@ -1,8 +1,5 @@
-package io.stackctl.cli.progress;
+package io.stackctl.report;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.listing.TaskWaits;
-import io.stackctl.cli.output.Durations;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
@@ -10,8 +7,8 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.problem.TaskFailureCause;
 import io.stackctl.spec.Healthcheck;
+import io.stackctl.text.BriefDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +22,7 @@ public final class TaskDescriptions {
 
     private TaskDescriptions() {}
 
-    static String hostname(NodeId id, List<Node> nodes) {
+    public static String hostname(NodeId id, List<Node> nodes) {
         return nodes.stream()
                 .filter(node -> node.id().equals(id))
                 .map(node -> node.description().hostname())
@@ -35,11 +32,11 @@ public final class TaskDescriptions {
     }
 
     /** Returns "healthy" for a service with a health check, otherwise "running". */
-    static String servingLabel(ServiceState service) {
+    public static String servingLabel(ServiceState service) {
         return hasHealthcheck(service) ? "healthy" : "running";
     }
 
-    static boolean hasHealthcheck(ServiceState service) {
+    public static boolean hasHealthcheck(ServiceState service) {
         return service.spec()
                 .container()
                 .healthcheck()
@@ -75,7 +72,7 @@ public final class TaskDescriptions {
         var status = task.status();
         return cause(task)
                 + status.runningSince()
-                        .map(since -> " after " + Durations.brief(Duration.between(since, status.at())))
+                        .map(since -> " after " + BriefDuration.of(Duration.between(since, status.at())))
                         .orElse("");
     }
 
@@ -97,15 +94,15 @@ public final class TaskDescriptions {
         return waitReason(task, service, List.of(), now);
     }
 
-    static boolean awaitsRestart(Task task, Instant now) {
+    public static boolean awaitsRestart(Task task, Instant now) {
         return task.notBefore().isAfter(now) && task.attempts().total() > 0;
     }
 
     /** Refers to the given nodes by name. */
-    static String waitReason(Task task, ServiceState service, List<Node> nodes, Instant now) {
+    public static String waitReason(Task task, ServiceState service, List<Node> nodes, Instant now) {
         if (awaitsRestart(task, now)) {
             return "restart " + task.attempts().total() + " in "
-                    + Durations.brief(Duration.between(now, task.notBefore()));
+                    + BriefDuration.of(Duration.between(now, task.notBefore()));
         }
         if (task.waiting().isPresent()) {
             return blockedReason(task, nodes);
@@ -118,7 +115,7 @@ public final class TaskDescriptions {
     }
 
     /** Returns why a task cannot start. The stored reason has the ID of a lease holder's node, which is shown by name. */
-    static String blockedReason(Task task, List<Node> nodes) {
+    public static String blockedReason(Task task, List<Node> nodes) {
         if (task.waitReason().orElse(null)
                 instanceof WaitReason.LeaseHolder(var holder, var node, boolean unstoppable)) {
             return oneLine(new WaitReason.LeaseHolder(holder, hostname(new NodeId(node), nodes), unstoppable).text());
@@ -127,7 +124,7 @@ public final class TaskDescriptions {
     }
 
     /** Joins the first few names and counts the rest. */
-    static String joinNames(List<String> names) {
+    public static String joinNames(List<String> names) {
         int more = names.size() - MAX_LISTED_NAMES;
         return String.join(", ", names.subList(0, Math.min(MAX_LISTED_NAMES, names.size())))
                 + (more > 0 ? " and " + more + " more" : "");

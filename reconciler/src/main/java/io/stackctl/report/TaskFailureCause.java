@@ -1,4 +1,4 @@
-package io.stackctl.problem;
+package io.stackctl.report;
 
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
@@ -27,7 +27,7 @@ public final class TaskFailureCause {
     }
 
     /** Like {@link #of}, but never with a health check's output. */
-    static String withoutProbeOutput(Task task) {
+    public static String withoutProbeOutput(Task task) {
         return task.status().hasError(TaskError.Unhealthy.class) ? "unhealthy" : of(task);
     }
 

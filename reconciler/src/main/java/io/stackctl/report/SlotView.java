@@ -1,7 +1,5 @@
-package io.stackctl.cli.progress;
+package io.stackctl.report;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
@@ -21,9 +19,9 @@ import java.util.Optional;
  * @param task empty if the slot never had a task
  * @param failedPredecessor the previous task, if this task replaces it because it failed
  */
-record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPredecessor, Stage stage) {
+public record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPredecessor, Stage stage) {
     /** The progress of a slot. */
-    enum Stage {
+    public enum Stage {
         /** The task is serving, or has completed successfully, possibly until its next periodic run. */
         DONE,
         IN_PROGRESS,
@@ -35,15 +33,15 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPredecessor
      * Returns the service's desired slots in order. If very many slots have no task yet, only a limited number of those
      * empty slots are included.
      */
-    static List<SlotView> of(StackStatus status, ServiceState service) {
+    public static List<SlotView> of(StackStatus status, ServiceState service) {
         return of(status, service, slots(status, service));
     }
 
-    static Slots slots(StackStatus status, ServiceState service) {
+    public static Slots slots(StackStatus status, ServiceState service) {
         return Slots.current(service.service(), service.spec(), Place.all(service.tasks()), status.nodes());
     }
 
-    static List<SlotView> of(StackStatus status, ServiceState service, Slots slots) {
+    public static List<SlotView> of(StackStatus status, ServiceState service, Slots slots) {
         var views = new ArrayList<SlotView>();
         for (var place : slots.kept()) {
             if (ServiceVerdict.isAwaited(place, status.nodes())) {
@@ -73,7 +71,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPredecessor
     }
 
     /** Returns a label such as {@code task 3}, or {@code task on node-b} for a global service. */
-    String label(List<Node> nodes) {
+    public String label(List<Node> nodes) {
         Optional<String> node = task.flatMap(Task::node).map(id -> TaskDescriptions.hostname(id, nodes));
         return switch (slot) {
             case Slot.Replica(int number) ->

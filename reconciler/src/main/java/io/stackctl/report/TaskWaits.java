@@ -1,4 +1,4 @@
-package io.stackctl.cli.listing;
+package io.stackctl.report;
 
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;

@@ -1,6 +1,5 @@
-package io.stackctl.cli.progress;
+package io.stackctl.report;
 
-import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Progress;
 import java.util.List;
 
@@ -24,7 +23,7 @@ public final class HeldUpdates {
     }
 
     /** Returns whether every paused service is a canary that is waiting for promotion. */
-    static boolean onlyCanaries(List<ServiceState> services) {
+    public static boolean onlyCanaries(List<ServiceState> services) {
         return !paused(services).isEmpty()
                 && paused(services).stream()
                         .allMatch(service -> isPausedByUser(service)
@@ -36,7 +35,7 @@ public final class HeldUpdates {
      * Returns whether every paused service is only waiting for the user to continue it. A stopped service does not
      * count, because it cannot make progress.
      */
-    static boolean allPausedByUser(List<ServiceState> services) {
+    public static boolean allPausedByUser(List<ServiceState> services) {
         return !paused(services).isEmpty()
                 && paused(services).stream()
                         .allMatch(service ->
@@ -44,7 +43,7 @@ public final class HeldUpdates {
     }
 
     /** Describes each paused service as its short name and the reason, separated by semicolons. */
-    static String describePaused(List<ServiceState> services) {
+    public static String describePaused(List<ServiceState> services) {
         return String.join(
                 "; ",
                 paused(services).stream()
@@ -52,15 +51,15 @@ public final class HeldUpdates {
                         .toList());
     }
 
-    static boolean isCanary(ServiceState service) {
+    public static boolean isCanary(ServiceState service) {
         return service.service().canary().isPresent();
     }
 
-    static boolean isPausedByUser(ServiceState service) {
+    public static boolean isPausedByUser(ServiceState service) {
         return service.service().progress() instanceof Progress.Paused paused && paused.userRequested();
     }
 
-    static String state(ServiceState service) {
+    public static String state(ServiceState service) {
         return isCanary(service) ? "canary" : "paused";
     }
 

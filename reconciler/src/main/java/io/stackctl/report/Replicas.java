@@ -1,4 +1,4 @@
-package io.stackctl.cli.client.state;
+package io.stackctl.report;
 
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;

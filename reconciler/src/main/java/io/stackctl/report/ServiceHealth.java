@@ -1,9 +1,5 @@
-package io.stackctl.cli.progress;
+package io.stackctl.report;
 
-import io.stackctl.cli.client.state.Replicas;
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
-import io.stackctl.cli.listing.TaskWaits;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
@@ -25,7 +21,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 
 /**
- * Whether a service needs an operator's attention, and why. Unlike a {@link ServiceView}, it is not tied to a deploy.
+ * Whether a service needs an operator's attention, and why. It is not tied to a deploy.
  *
  * @param reason the cause of the state; empty if there is nothing to explain
  * @param failedTask the failed task whose log explains the state

@@ -1,8 +1,5 @@
-package io.stackctl.cli.progress;
+package io.stackctl.report;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
-import io.stackctl.cli.output.Durations;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -12,7 +9,6 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.problem.TaskFailureCause;
 import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotHealth;
@@ -20,6 +16,7 @@ import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.text.BriefDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -169,7 +166,7 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
     }
 
     private String until(Instant time) {
-        return Durations.brief(Duration.ofSeconds(
+        return BriefDuration.of(Duration.ofSeconds(
                 Math.max(1, Duration.between(status.at(), time).toSeconds())));
     }
 }

@@ -1,7 +1,5 @@
-package io.stackctl.cli.progress;
+package io.stackctl.report;
 
-import io.stackctl.cli.client.state.ServiceState;
-import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
@@ -19,7 +17,7 @@ public final class RecoveryHints {
     private RecoveryHints() {}
 
     /** For an unfinished release or manual update. */
-    public static List<String> ofRollouts(Stack stack, List<ServiceState> services) {
+    public static List<NextStep> ofRollouts(Stack stack, List<ServiceState> services) {
         StackRevision current = stack.current().orElse(null);
         if (current == null) {
             return List.of();
@@ -30,29 +28,35 @@ public final class RecoveryHints {
         }
         if (current.result() != StackRevision.Result.SETTLED
                 && stack.settledBefore().isPresent()) {
-            return List.of("Roll back with: stackctl rollback " + stack.name());
+            return List.of(new NextStep("Roll back with", "stackctl rollback " + stack.name()));
         }
         return services.stream()
                 .map(ServiceState::service)
                 .filter(service -> isUpdating(service) && !current.services().containsValue(service.spec()))
-                .map(service -> "Roll back with: stackctl service rollback " + service.name())
+                .map(service -> serviceRollback(service.name()))
                 .toList();
     }
 
-    private static List<String> ofRollback(Stack stack, StackRevision current, long target) {
-        var steps = new ArrayList<String>();
+    static NextStep serviceRollback(String service) {
+        return new NextStep("Roll back with", "stackctl service rollback " + service);
+    }
+
+    private static List<NextStep> ofRollback(Stack stack, StackRevision current, long target) {
+        var steps = new ArrayList<NextStep>();
         if (current.result() == StackRevision.Result.PAUSED) {
-            steps.add("Try the rollback to revision " + target + " again with: stackctl rollback " + stack.name());
+            steps.add(new NextStep(
+                    "Try the rollback to revision " + target + " again with", "stackctl rollback " + stack.name()));
             AcceptedRevisions.rollbackTarget(stack)
                     .filter(left -> left.number() != target && left.result() == StackRevision.Result.SETTLED)
-                    .ifPresent(left -> steps.add("To give it up and return to revision " + left.number()
-                            + ", run: stackctl abort " + stack.name()));
+                    .ifPresent(left -> steps.add(new NextStep(
+                            "To give it up and return to revision " + left.number() + ", run",
+                            "stackctl abort " + stack.name())));
         }
         return steps;
     }
 
     /** For replicas that get no further attempt by themselves. */
-    public static List<String> ofEndedTasks(StackStatus status) {
+    public static List<NextStep> ofEndedTasks(StackStatus status) {
         return status.services().stream()
                 .filter(service -> !service.service().preDeploy()
                         && !service.service().removing()
@@ -61,7 +65,7 @@ public final class RecoveryHints {
                 .filter(service ->
                         service.verdict(status.nodes(), status.at()) instanceof ServiceVerdict.Blocked(var task)
                                 && !task.alive())
-                .map(service -> "Start it again with: stackctl restart " + service.name())
+                .map(service -> new NextStep("Start it again with", "stackctl restart " + service.name()))
                 .toList();
     }
 

@@ -1,0 +1,64 @@
+package io.stackctl.report;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Chooses the commands that a report suggests. */
+final class NextSteps {
+    private static final int LOG_LINES = 20;
+
+    private NextSteps() {}
+
+    static List<NextStep> of(ReleaseFacts facts, Verdict outcome, Optional<FailureCause> cause) {
+        if (cause.isEmpty()) {
+            return List.of();
+        }
+        var steps = new ArrayList<NextStep>();
+        steps.add(inspection(facts, cause.get()));
+        if (outcome instanceof Verdict.Failed || outcome instanceof Verdict.Degraded) {
+            steps.addAll(undoing(facts));
+            steps.addAll(RecoveryHints.ofEndedTasks(facts.status()));
+        }
+        return steps;
+    }
+
+    /** A task that never ran has no log, and a service that was removed has no tasks. */
+    private static NextStep inspection(ReleaseFacts facts, FailureCause cause) {
+        Optional<String> service = cause.service().filter(name -> exists(facts.status(), name));
+        if (service.isEmpty()) {
+            String name = facts.status().name();
+            return NextStep.inspect(
+                    facts.scope() == ReleaseFacts.Scope.STACK ? "stackctl ps " + name : "stackctl service ps " + name);
+        }
+        return NextStep.inspect(
+                cause.task().filter(NextSteps::hasLog).isPresent()
+                        ? "stackctl logs --tail " + LOG_LINES + " " + service.get()
+                        : "stackctl service ps --no-trunc " + service.get());
+    }
+
+    private static boolean exists(StackStatus status, String name) {
+        return status.services().stream()
+                .anyMatch(service ->
+                        service.name().equals(name) && !service.service().removing());
+    }
+
+    private static boolean hasLog(Task task) {
+        return task.status().container().isPresent() && task.phase() != Phase.REJECTED;
+    }
+
+    private static List<NextStep> undoing(ReleaseFacts facts) {
+        return switch (facts.scope()) {
+            case STACK ->
+                facts.history()
+                        .map(stack ->
+                                RecoveryHints.ofRollouts(stack, facts.status().services()))
+                        .orElse(List.of());
+            case SERVICE_UPDATE ->
+                List.of(RecoveryHints.serviceRollback(facts.status().name()));
+            case SERVICE -> List.of();
+        };
+    }
+}

@@ -1,0 +1,86 @@
+package io.stackctl.report;
+
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Task;
+import io.stackctl.rollout.ServiceVerdict;
+import io.stackctl.rollout.SlotHealth;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * How many replicas of a service get traffic, and which versions they run.
+ *
+ * @param service the full name
+ * @param versions the oldest first
+ */
+public record ServingReplicas(String service, String shortName, long desired, List<Share> versions) {
+    /** The serving tasks that run one version. */
+    public record Share(TaskVersion version, int count) {}
+
+    public ServingReplicas {
+        versions = List.copyOf(versions);
+    }
+
+    /** Empty for a service that is not meant to serve now, such as a job or a stopped service. */
+    static Optional<ServingReplicas> of(ServiceState service, ReleaseFacts facts) {
+        StackStatus status = facts.status();
+        if (service.service().removing()
+                || service.service().preDeploy()
+                || !SlotHealth.isLongRunning(service.spec())
+                || service.verdict(status.nodes(), status.at()) instanceof ServiceVerdict.Idle) {
+            return Optional.empty();
+        }
+        var counts = new LinkedHashMap<TaskVersion, Integer>();
+        service.tasks().stream()
+                .filter(task -> serves(task, status.nodes()))
+                .sorted(Comparator.comparing(Task::version))
+                .forEach(task -> counts.merge(TaskVersion.ofServing(task, service, facts), 1, Integer::sum));
+        var shares = new ArrayList<Share>();
+        counts.forEach((version, count) -> shares.add(new Share(version, count)));
+        return Optional.of(new ServingReplicas(
+                service.name(),
+                service.shortName(),
+                Replicas.of(service, status.nodes()).desired(),
+                shares));
+    }
+
+    private static boolean serves(Task task, List<Node> nodes) {
+        return task.alive()
+                && task.serving() instanceof Serving.In
+                && !task.status().processExited()
+                && nodes.stream()
+                        .noneMatch(node -> node.status().state() == Node.State.DOWN
+                                && task.node().equals(Optional.of(node.id())));
+    }
+
+    public int count() {
+        return versions.stream().mapToInt(Share::count).sum();
+    }
+
+    public boolean isDown() {
+        return versions.isEmpty();
+    }
+
+    public boolean isComplete() {
+        return !isDown() && count() >= desired;
+    }
+
+    /** Such as {@code web 3 of 3, on shop/web:2 (revision 2)} or {@code web is DOWN: 0 of 1 replicas serve}. */
+    public String text() {
+        if (isDown()) {
+            return shortName + " is DOWN: 0 of " + desired + " replicas serve";
+        }
+        String ratio = shortName + " " + count() + " of " + desired;
+        if (versions.size() == 1) {
+            return ratio + ", on " + versions.getFirst().version().text();
+        }
+        return versions.stream()
+                .map(share -> share.count() + " on " + share.version().text())
+                .collect(Collectors.joining(", ", ratio + ": ", ""));
+    }
+}

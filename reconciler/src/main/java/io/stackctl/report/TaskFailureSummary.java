@@ -1,0 +1,71 @@
+package io.stackctl.report;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.rollout.SlotHealth;
+import java.util.List;
+import java.util.Optional;
+
+/** Says in one sentence what went wrong with a task. */
+final class TaskFailureSummary {
+    private TaskFailureSummary() {}
+
+    static FailureCause of(Task task, ServiceState service, ReleaseFacts facts) {
+        String image = TaskVersion.of(task.spec(), service, facts)
+                .image()
+                .map(name -> " (" + name + ")")
+                .orElse("");
+        String place = task.node()
+                .map(id -> " on " + TaskDescriptions.hostname(id, facts.status().nodes()))
+                .orElse("");
+        String summary = name(task, service) + image + " " + event(task, service, place, facts.status());
+        return new FailureCause(
+                Optional.of(service.name()), TaskDescriptions.oneLine(summary), Optional.of(task), checkOutput(task));
+    }
+
+    private static String name(Task task, ServiceState service) {
+        if (service.service().preDeploy()) {
+            return "pre-deploy command " + service.shortName();
+        }
+        return service.shortName() + (task.slot() instanceof Slot.Replica(int number) ? "." + number : "");
+    }
+
+    private static String event(Task task, ServiceState service, String place, StackStatus status) {
+        TaskError error = task.status().typedError().orElse(null);
+        if (error instanceof TaskError.Unhealthy || error instanceof TaskError.StoppedUnhealthy) {
+            return "failed its health check" + place;
+        }
+        if (error instanceof TaskError.Exited(int code, String detail)) {
+            return "exited with code " + code + place + detail(detail);
+        }
+        Optional<Integer> exitCode = task.status().exitCode();
+        boolean ended = task.phase().failure() || task.phase() == Phase.COMPLETE;
+        if (ended && error == null && exitCode.isPresent()) {
+            return "exited with code " + exitCode.get() + place;
+        }
+        if (ended) {
+            boolean ran = task.status().runningSince().isPresent() || task.phase() == Phase.ORPHANED;
+            return (ran ? "ended" : "could not start") + place + detail(TaskDescriptions.cause(task));
+        }
+        if (task.alive() && SlotHealth.restarts(task) > 0) {
+            return "failed " + SlotHealth.restarts(task) + " times in a row" + place;
+        }
+        return "was not serving within x-progress-deadline" + place
+                + detail(TaskDescriptions.waitReason(task, service, status.nodes(), status.at()));
+    }
+
+    private static String detail(String text) {
+        return text.isEmpty() ? "" : ": " + text;
+    }
+
+    private static List<String> checkOutput(Task task) {
+        return task.status().typedError().stream()
+                .filter(error -> error instanceof TaskError.Unhealthy || error instanceof TaskError.StoppedUnhealthy)
+                .flatMap(error -> error.detail().lines())
+                .map(TaskDescriptions::oneLine)
+                .filter(line -> !line.isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,54 @@
+package io.stackctl.report;
+
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.text.ImageName;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a task runs, as far as it is known.
+ *
+ * @param revision the stack revision that deployed it; a rollback counts as the revision that it restores
+ */
+public record TaskVersion(Optional<String> image, Optional<Long> revision) {
+    /** After a finished rollout, a serving task matches the current spec even if its version number is lower. */
+    static TaskVersion ofServing(Task task, ServiceState service, ReleaseFacts facts) {
+        Progress progress = service.service().progress();
+        boolean finished = progress instanceof Progress.Settled || progress instanceof Progress.RolledBack;
+        return of(finished ? service.service().spec() : task.spec(), service, facts);
+    }
+
+    static TaskVersion of(SpecKey key, ServiceState service, ReleaseFacts facts) {
+        return new TaskVersion(
+                facts.spec(key, service).map(TaskVersion::image),
+                facts.history().flatMap(stack -> revision(stack, key)));
+    }
+
+    private static String image(ServiceSpec spec) {
+        String reference = spec.container().image();
+        ImageName name = ImageName.parse(reference);
+        return name.tag().isPresent() && !ImageName.isId(reference) ? name.withoutDigest() : reference;
+    }
+
+    private static Optional<Long> revision(Stack stack, SpecKey key) {
+        List<StackRevision> running = stack.revisions().reversed().stream()
+                .filter(revision -> revision.services().containsValue(key))
+                .toList();
+        return running.stream()
+                .filter(revision -> revision.result() == StackRevision.Result.SETTLED)
+                .findFirst()
+                .or(() -> running.stream().findFirst())
+                .map(revision -> revision.restores().orElse(revision.number()));
+    }
+
+    /** Such as {@code shop/web:2 (revision 2)}. */
+    public String text() {
+        return image.orElse("an earlier version")
+                + revision.map(number -> " (revision " + number + ")").orElse("");
+    }
+}
