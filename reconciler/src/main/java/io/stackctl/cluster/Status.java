@@ -202,6 +202,7 @@ public record Status(
     public int characters() {
         return message().length()
                 + error().map(String::length).orElse(0)
+                + activity.failedCheck().map(String::length).orElse(0)
                 + hostPorts.size() * HOST_PORT_LENGTH
                 + warnings().stream().mapToInt(String::length).sum()
                 + anonymousVolumes.entrySet().stream()

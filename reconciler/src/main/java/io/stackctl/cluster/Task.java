@@ -300,10 +300,16 @@ public record Task(
         }
         var reported = status.merge(report);
         // An agent repeats its reports with or without types after a restart or an upgrade. That is no change.
-        boolean duplicate =
+        boolean sameState =
                 reported.untyped().equals(status.withTime(reported.at()).untyped())
                         && reported.activity().ports().equals(status.activity().ports());
-        return duplicate ? Optional.empty() : Optional.of(reporting(reported));
+        if (!sameState) {
+            return Optional.of(reporting(reported));
+        }
+        // A health check's output is not progress, so it keeps the time from which deadlines count.
+        return reported.activity().failedCheck().equals(status.activity().failedCheck())
+                ? Optional.empty()
+                : Optional.of(reporting(reported.withTime(status.at())));
     }
 
     /** Returns a copy that may start only after the given predecessor has ended. */

@@ -16,7 +16,7 @@ import java.util.SortedMap;
  * @param pid the main process's PID in the engine's namespace, or 0 if it is not running
  * @param exitCode the main process's exit code; valid once the container is {@link Condition#EXITED}
  * @param error the engine's error, such as a failed start
- * @param lastProbe the output of the latest health check
+ * @param lastProbe the output of the latest health check, which may be blank, if that check failed
  * @param networks the names of the attached networks
  * @param image the ID of the container's image
  * @param paused whether its processes are frozen; the condition is still {@link Condition#RUNNING}

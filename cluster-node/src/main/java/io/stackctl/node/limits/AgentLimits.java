@@ -110,6 +110,15 @@ public final class AgentLimits {
     /** Maximum characters of health check output included in a task's error. */
     public static final int MAX_PROBE_OUTPUT_LENGTH = 500;
 
+    /** How often a starting task looks for its first failed health check, for which the engine sends no health event. */
+    public static final Duration FAILED_CHECK_POLL_INTERVAL = Duration.ofSeconds(2);
+
+    /** Shortest interval between two reports of a starting task's health check output. */
+    public static final Duration FAILED_CHECK_REPORT_INTERVAL = Duration.ofSeconds(15);
+
+    /** Maximum reports of a starting task's health check output. Each is a write to the cluster state. */
+    public static final int MAX_FAILED_CHECK_REPORTS = 5;
+
     /** Maximum task statuses in one message to the managers. */
     public static final int MAX_REPORTS_PER_MESSAGE = 1_000;
 

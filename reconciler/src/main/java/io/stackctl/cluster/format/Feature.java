@@ -63,6 +63,8 @@ public enum Feature {
 
     /** A node keeps the data that an import replaces, and the cluster records the old copy of each failover. */
     KEPT_COPIES(12),
+    /** A task that is still starting reports the output of its failed health check. */
+    FAILED_CHECKS(12),
     /** The source of a final copy confirms that no container can write its volumes. */
     WRITER_CHECKS(12);
 

@@ -1,7 +1,13 @@
 package io.stackctl.cluster.reason;
 
-/** What a task is doing within its phase. The text is the status message that users see. */
-public record TaskActivity(Kind kind, String text, ListeningPorts ports) {
+import java.util.Optional;
+
+/**
+ * What a task is doing within its phase. The text is the status message that users see.
+ *
+ * @param failedCheck a line of output from a failed health check, if the task has never been healthy; no decision depends on it
+ */
+public record TaskActivity(Kind kind, String text, ListeningPorts ports, Optional<String> failedCheck) {
     public static final TaskActivity PROCESS_STARTED = new TaskActivity(Kind.PROCESS_STARTED, "starting");
 
     /** What the activity means for decisions. */
@@ -17,11 +23,15 @@ public record TaskActivity(Kind kind, String text, ListeningPorts ports) {
     }
 
     public TaskActivity(Kind kind, String text) {
-        this(kind, text, ListeningPorts.UNKNOWN);
+        this(kind, text, ListeningPorts.UNKNOWN, Optional.empty());
     }
 
     public TaskActivity with(ListeningPorts observed) {
-        return new TaskActivity(kind, text, observed);
+        return new TaskActivity(kind, text, observed, failedCheck);
+    }
+
+    public TaskActivity withFailedCheck(Optional<String> output) {
+        return new TaskActivity(kind, text, ports, output);
     }
 
     /** Keeps the earlier observation of the ports, unless this activity has its own. */

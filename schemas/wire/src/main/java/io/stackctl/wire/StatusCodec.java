@@ -45,6 +45,7 @@ public final class StatusCodec {
                         .setVolume(writer.volume()));
             }
         }
+        status.activity().failedCheck().ifPresent(message::setFailedCheck);
         status.exitCode().ifPresent(message::setExitCode);
         status.container().ifPresent(message::setContainer);
         status.runningSince().map(Scalars::toMessage).ifPresent(message::setRunningSince);
@@ -84,7 +85,11 @@ public final class StatusCodec {
         return new Status(
                 PHASE.fromMessage(message.getPhase()),
                 Scalars.fromMessage(message.getAt()),
-                new TaskActivity(ACTIVITY.fromMessage(message.getActivity()), message.getMessage(), ports(message)),
+                new TaskActivity(
+                        ACTIVITY.fromMessage(message.getActivity()),
+                        message.getMessage(),
+                        ports(message),
+                        Decoding.when(message.hasFailedCheck(), message.getFailedCheck())),
                 Decoding.when(message.hasError(), message, TaskReasonCodec::readError),
                 Decoding.when(message.hasExitCode(), message.getExitCode()),
                 Decoding.when(message.hasContainer(), message.getContainer()),

@@ -27,6 +27,7 @@ final class RunningContainerCheck {
     private final EngineRetries retries;
     private final ListeningPortCheck portCheck;
     private final StaleImageCheck staleImageCheck;
+    private final FailedCheckReports failedChecks;
     private Optional<Duration> hookFailedAt = Optional.empty();
 
     RunningContainerCheck(
@@ -44,6 +45,7 @@ final class RunningContainerCheck {
         this.retries = retries;
         this.portCheck = new ListeningPortCheck();
         this.staleImageCheck = new StaleImageCheck(context);
+        this.failedChecks = new FailedCheckReports(tracker);
     }
 
     NextStep run(TaskAssignment task, ContainerState container) throws RuntimeFailure {
@@ -86,9 +88,21 @@ final class RunningContainerCheck {
                 if (isStarting()) {
                     tracker.setActivity(TaskActivity.PROCESS_STARTED);
                 }
-                yield next;
+                boolean awaitsHealth = container.health() == Health.STARTING && !container.paused();
+                yield awaitsHealth ? reportFailedCheck(container) : next;
             }
         };
+    }
+
+    private NextStep reportFailedCheck(ContainerState container) {
+        // This step is polled, so occasional failures must not add up to the limit.
+        retries.resetFailedAttempts();
+        if (tracker.isBlocked()) {
+            // The engine failure is cleared after this step, which may restore the activity from before it.
+            return NextStep.NOW;
+        }
+        return new NextStep.OnSignal(failedChecks.observe(
+                container.lastProbe(), context.leases().clock().uptime()));
     }
 
     /** A short one-off command takes its hooks with it when it exits, which must not fail the command. */

@@ -137,7 +137,9 @@ public final class Statuses {
 
     /** The agent stopped the task at the managers' request. */
     static Status shutdown(Status before, Optional<Integer> exitCode, Instant at) {
-        return ended(before, Phase.SHUTDOWN, at, routine("shutdown"), Optional.empty(), exitCode);
+        // The output explains why a task that never became healthy was given up.
+        var activity = routine("shutdown").withFailedCheck(before.activity().failedCheck());
+        return ended(before, Phase.SHUTDOWN, at, activity, Optional.empty(), exitCode);
     }
 
     /** The container cannot be stopped, and no longer blocks a replacement task. */

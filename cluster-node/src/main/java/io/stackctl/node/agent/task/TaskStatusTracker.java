@@ -54,6 +54,11 @@ final class TaskStatusTracker {
         }
     }
 
+    void setFailedCheck(Optional<String> output) {
+        setStatus(status.withPhase(
+                status.phase(), clock.instant(), status.activity().withFailedCheck(output)));
+    }
+
     /** Sets or clears the error without changing the message. */
     void setError(Optional<TaskError> error) {
         if (!error.map(TaskError::text).equals(status.error())) {

@@ -13,6 +13,7 @@ import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.node.io.Strings;
+import io.stackctl.report.HealthCheckOutput;
 import io.stackctl.rollout.PortReadiness;
 import io.stackctl.spec.AnonymousVolumes;
 import java.time.Instant;
@@ -51,7 +52,12 @@ public final class StatusReports {
                         truncate(reported.message()),
                         Feature.LISTENING_PORTS.existsIn(state.settings().format())
                                 ? reported.activity().ports()
-                                : ListeningPorts.UNKNOWN),
+                                : ListeningPorts.UNKNOWN,
+                        reported.activity()
+                                .failedCheck()
+                                .filter(_ -> Feature.FAILED_CHECKS.existsIn(
+                                        state.settings().format()))
+                                .map(HealthCheckOutput::line)),
                 reported.storedError().map(StatusReports::truncate),
                 reported.exitCode(),
                 reported.container().filter(id -> id.length() <= Limits.CONTAINER_ID_LENGTH),

@@ -62,7 +62,7 @@ public final class ContainerReader {
                 health(
                         health,
                         json.path("Config").path("Healthcheck").path("Retries").asInt(0)),
-                text(probes.path(probes.size() - 1).path("Output")),
+                failedOutput(probes.path(probes.size() - 1)),
                 json.path("Config").path("Tty").asBoolean(false),
                 hostPorts(json.path("NetworkSettings").path("Ports")),
                 names(json.path("NetworkSettings").path("Networks")),
@@ -102,6 +102,12 @@ public final class ContainerReader {
         return networks.valueStream()
                 .flatMap(network -> Ipv4Address.parse(network.path("IPAddress").asString("")).stream())
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static Optional<String> failedOutput(JsonNode probe) {
+        return probe.path("ExitCode").asInt(0) == 0
+                ? Optional.empty()
+                : Optional.of(probe.path("Output").asString(""));
     }
 
     private static Condition condition(String status) {

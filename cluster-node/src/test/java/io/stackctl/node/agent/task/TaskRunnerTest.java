@@ -131,6 +131,28 @@ class TaskRunnerTest {
     }
 
     @Test
+    void aStartingTaskReportsItsFailedCheckWithoutAnEventUntilItIsHealthy() {
+        bench.follow(nodeState(1).with(task("t1").checked()));
+        Await.until(
+                "the process has started",
+                WorkerFixture.LIMIT,
+                () -> bench.await("t1", Phase.STARTING).activity().equals(TaskActivity.PROCESS_STARTED));
+
+        bench.engine.failCheck("t1", "/bin/sh: curl: not found\n");
+
+        Await.until(
+                "the output is reported",
+                WorkerFixture.LIMIT,
+                () -> bench.await("t1", Phase.STARTING)
+                        .activity()
+                        .failedCheck()
+                        .equals(Optional.of("/bin/sh: curl: not found")));
+        assertThat(bench.await("t1", Phase.STARTING).error()).isEmpty();
+        bench.engine.health("t1", Health.HEALTHY, "ok");
+        assertThat(bench.await("t1", Phase.RUNNING).activity().failedCheck()).isEmpty();
+    }
+
+    @Test
     void anUnhealthyContainerIsStoppedAndTheTaskFailsWithTheOutputOfTheCheck() {
         bench.follow(nodeState(1).with(task("t1").checked()));
         Await.until("the container was started", WorkerFixture.LIMIT, () -> bench.engine.starts("t1") == 1);

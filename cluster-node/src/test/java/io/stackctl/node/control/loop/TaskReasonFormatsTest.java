@@ -70,6 +70,22 @@ class TaskReasonFormatsTest {
     }
 
     @Test
+    void theOutputOfAFailedCheckIsStoredOnceAndDoesNotCountAsProgress() {
+        Task starting = report(assigned, UNHEALTHY).orElseThrow();
+        Status failing = UNHEALTHY.withPhase(
+                Phase.STARTING,
+                Instant.EPOCH.plusSeconds(9),
+                UNHEALTHY.activity().withFailedCheck(Optional.of("refused")));
+
+        Task stored = starting.applyStatusReport(failing).orElseThrow();
+
+        assertThat(stored.status().activity().failedCheck()).contains("refused");
+        assertThat(stored.status().at()).isEqualTo(starting.status().at());
+        assertThat(stored.applyStatusReport(failing)).isEmpty();
+        assertThat(report(starting, failing)).as("below format 12").isEmpty();
+    }
+
+    @Test
     void anOlderClientGetsTheText() throws DecodeException {
         Task task = readBy(8, assigned.reporting(UNHEALTHY).withWaitReason(STORAGE));
 
