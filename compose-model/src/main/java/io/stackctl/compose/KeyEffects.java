@@ -134,7 +134,7 @@ final class KeyEffects {
 
     /**
      * Reports a key that {@code docker stack} ignores and stackctl applies. The message must end with " is honoured",
-     * because the CLI strips that suffix to build its {@code ! now honoured} lines.
+     * because the CLI strips that suffix to build its notes about these keys.
      */
     private void noteHonored(String service, ValueReader reader, Yaml.Entry entry) {
         String key = entry.key().name();

@@ -40,7 +40,7 @@ final class ManPage {
         section("SYNOPSIS");
         HelpText.usage(spec).forEach(form -> text.append(escaped(form)).append("\n.br\n"));
         arguments("ARGUMENTS", spec.positionalParameters());
-        arguments("OPTIONS", HelpText.ownOptions(spec));
+        HelpText.optionGroups(spec).forEach((heading, options) -> arguments(heading.toUpperCase(Locale.ROOT), options));
         arguments("GLOBAL OPTIONS", HelpText.globalOptions(spec));
         commands(command, line);
         var examples = HelpText.examples(spec);

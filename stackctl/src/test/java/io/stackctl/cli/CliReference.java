@@ -155,7 +155,6 @@ final class CliReference {
     }
 
     private void section(Entry command, String level) {
-        var options = HelpText.ownOptions(command.spec());
         var arguments = HelpText.arguments(command.spec());
         var subcommands = command.subcommands();
         blocks.add(level + " " + command.name());
@@ -177,10 +176,10 @@ final class CliReference {
                             .map(argument -> List.of(codeSpan(argument.paramLabel()), markdown(description(argument))))
                             .toList());
         }
-        if (!options.isEmpty()) {
-            blocks.add(level + "# Options");
+        HelpText.optionGroups(command.spec()).forEach((heading, options) -> {
+            blocks.add(level + "# " + heading);
             options(command, options);
-        }
+        });
         var examples = HelpText.examples(command.spec());
         if (!examples.isEmpty()) {
             blocks.add(level + "# Examples");

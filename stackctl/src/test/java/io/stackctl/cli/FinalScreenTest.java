@@ -79,7 +79,7 @@ class FinalScreenTest {
         assertThat(screen("rm demo"))
                 .endsWith(
                         "Removing network demo_network",
-                        "removed stack demo",
+                        "removed stack demo and its history (1 service, 1 secret, 1 config, 1 network)",
                         "kept volume demo_data; to delete the data, run: stackctl rm --volumes demo");
     }
 

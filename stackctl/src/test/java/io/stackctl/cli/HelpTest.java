@@ -73,4 +73,18 @@ class HelpTest {
             }
         }
     }
+
+    @Test
+    void everyOptionOfAReleaseCommandIsInAGroup() {
+        assertThat(CommandRun.withoutDaemon("deploy", "--help").out())
+                .containsSubsequence(
+                        "\nFile Options:\n  -c, --compose-file",
+                        "\nImage Options:\n      --build",
+                        "\nRelease Options:\n",
+                        "\nWait Options:\n  -d, --detach",
+                        "\nOutput Options:\n");
+        for (var command : List.of("deploy", "diff", "rollback")) {
+            assertThat(CommandRun.withoutDaemon(command, "--help").out()).doesNotContain("\nOptions:\n");
+        }
+    }
 }

@@ -3,7 +3,13 @@ package io.stackctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.wire.SpecCodec;
+import io.stackctl.wire.proto.ImagesGrpc;
+import io.stackctl.wire.proto.ListImagesReply;
+import io.stackctl.wire.proto.ListImagesRequest;
+import io.stackctl.wire.proto.ListedImage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +44,14 @@ class ProjectImagesTest {
             """;
     private static final String PRIVATE = "services: {web: {image: 'private/web:1'}}";
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final ListImagesReply.Builder storedImages = ListImagesReply.newBuilder();
+    private final FakeCluster cluster = new FakeCluster(new ImagesGrpc.ImagesImplBase() {
+        @Override
+        public void listImages(ListImagesRequest request, StreamObserver<ListImagesReply> to) {
+            to.onNext(storedImages.build());
+            to.onCompleted();
+        }
+    });
 
     @TempDir
     private Path directory = Path.of("");
@@ -207,5 +220,19 @@ class ProjectImagesTest {
         run("diff", "services: {web: {build: .}}");
 
         assertThat(builds()).hasSize(1);
+    }
+
+    @Test
+    void anImageThatTheClusterHasIsNotReportedAsTakenFromTheLocalEngine() throws Exception {
+        addPlatform("amd64");
+        lookupFails("pull access denied");
+        assertThat(run("diff", PRIVATE).err()).contains("is taken from the local Docker Engine");
+        var spec = SpecCodec.fromMessage(cluster.deploys.getLast().getStack())
+                .services()
+                .getFirst();
+
+        storedImages.addImages(
+                ListedImage.newBuilder().setReference(spec.container().image()));
+        assertThat(run("diff", PRIVATE).err()).isEqualTo("Image private/web:1 is already stored in the cluster\n");
     }
 }

@@ -314,13 +314,15 @@ class RevisionCommandsTest {
         Files.writeString(file(), "services: {web: {image: app, privileged: true}}");
         var web = subject(ObjectKind.SERVICE, "demo_web");
         plan(new PlanStep.Create(web, 1));
-        assertThat(diff().out()).contains("! now honoured: privileged of web");
+        assertThat(diff().out()).contains("Note: applied here, but ignored by docker stack: privileged of web");
 
         plan(new PlanStep.Change(
                 web,
                 List.of(changed("deploy.labels com.docker.stack.image", "a", "b"), changed("image", "a", "b")),
                 new Effect.InPlace()));
-        assertThat(diff().out()).containsOnlyOnce("a -> b").doesNotContain("honoured", "com.docker.stack.image");
+        assertThat(diff().out())
+                .containsOnlyOnce("a -> b")
+                .doesNotContain("ignored by docker stack", "com.docker.stack.image");
         assertThat(diff("-o", "json").out()).contains("now honoured", "com.docker.stack.image");
     }
 }

@@ -54,7 +54,9 @@ class WriteCommandsTest {
                         "Removing secret demo_secret",
                         "Removing config demo_config",
                         "Removing network demo_network");
-        assertThat(run.err()).startsWith("Nothing found in stack: dmo (did you mean demo?)\n");
+        assertThat(run.err())
+                .startsWith("Nothing found in stack: dmo (did you mean demo?)\n")
+                .contains("\nremoved stack demo and its history (1 service, 1 secret, 1 config, 1 network)\n");
         assertThat(run.code()).isZero();
     }
 

@@ -489,4 +489,24 @@ class ProjectServicesTest {
 
         run(4, UP + " --service web");
     }
+
+    @Test
+    void unchangedBindsTakeOneLineExceptInJson() throws IOException {
+        Files.writeString(directory.resolve("a.conf"), "a");
+        Files.writeString(directory.resolve("b.conf"), "b");
+        write("services: {web: {<<: *app, volumes: ['./a.conf:/a.conf:ro', './b.conf:/b.conf:ro', './data:/data']}}");
+        assertThat(run(0, UP).err())
+                .contains("Bind ./a.conf", "volume shop_dir.data (no local files to upload)")
+                .doesNotContain("Unchanged: ");
+
+        Files.writeString(directory.resolve("b.conf"), "changed");
+        var diff = "diff --project --resolve-image never";
+        assertThat(run(0, diff).out()).containsOnlyOnce("Bind ").contains("Bind ./b.conf", "Unchanged: 2 binds\n");
+        assertThat(run(0, diff + " -o json").out())
+                .contains("Bind ./a.conf", "(missing here)")
+                .doesNotContain("Unchanged: ");
+        assertThat(run(0, UP).err()).containsOnlyOnce("Bind ").contains("Bind ./b.conf", "Unchanged: 2 binds\n");
+        assertThat(run(0, "rm shop").err())
+                .contains("removed stack shop and its history (1 service, 2 configs, 1 network)\n");
+    }
 }

@@ -74,7 +74,7 @@ class ProjectBuildTest {
         var tasks = good("service", "ps", "-q", "shop_app").output();
 
         good("diff", "--exit-code", "--project", "-c", file, "shop");
-        assertThat(good("deploy", "--project", "-c", file, "shop").errors()).contains("sent 0 of");
+        assertThat(good("deploy", "--project", "-c", file, "shop").errors()).containsPattern("Unchanged: .*\\d image");
         assertThat(good("service", "ps", "-q", "shop_app").output()).isEqualTo(tasks);
         assertThat(good("service", "ps", "-q", "shop_once").output().lines())
                 .as("each deploy runs a one-shot service, as in Compose")

@@ -86,7 +86,7 @@ final class BindClassifier {
                     && !isMissingOrEmpty(history.volumeRoot().path())) {
                 throw missing(source);
             }
-            return new Outcome.Volume("missing here");
+            return Outcome.Volume.MISSING;
         }
         boolean directory = Files.isDirectory(source.path());
         if (source.origin() == Origin.HOME) {
@@ -117,7 +117,7 @@ final class BindClassifier {
         }
         if (tree.isEmpty()) {
             // If the volume is synced, send an empty archive, which deletes the project files that remain in it.
-            return history.synced() ? Outcome.Volume.synced(tree) : new Outcome.Volume("empty here");
+            return history.synced() ? Outcome.Volume.synced(tree) : Outcome.Volume.EMPTY;
         }
         var warning = directory ? dataWarning(source, git, tree) : fileDataWarning(source);
         if (warning.isPresent() && isVolumeRoot && history.synced() && history.boundDirectly()) {
@@ -200,12 +200,12 @@ final class BindClassifier {
             if (!source.isCreatedIfMissing() || PathHints.isNamedLikeFile(source.path())) {
                 throw missing(source);
             }
-            return new Outcome.Volume("missing here");
+            return Outcome.Volume.MISSING;
         }
         boolean directory = Files.isDirectory(source.path());
         if (source.origin() == Origin.HOME) {
             if (isMissingOrEmpty(source.path())) {
-                return new Outcome.Volume("empty here");
+                return Outcome.Volume.EMPTY;
             }
             throw BindProblem.ambiguous(source.name(), "it is in your home directory, outside the project", directory);
         }
@@ -215,7 +215,9 @@ final class BindClassifier {
         }
         var tree = source.writable() ? scan(source, git, !isIgnored(source, git)) : uploadTree(source, git);
         if (source.writable() && tree.isEmpty()) {
-            return new Outcome.Volume(tree.ignored().isEmpty() ? "empty here" : "its contents are ignored by git");
+            return tree.ignored().isEmpty()
+                    ? Outcome.Volume.EMPTY
+                    : new Outcome.Volume("its contents are ignored by git");
         }
         var warning = directory ? dataWarning(source, git, tree) : fileDataWarning(source);
         if (warning.isPresent()) {

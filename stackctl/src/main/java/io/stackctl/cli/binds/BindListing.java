@@ -4,6 +4,7 @@ import io.stackctl.cli.binds.BindResolver.Resolved;
 import io.stackctl.compose.model.Mount;
 import io.stackctl.template.TerminalText;
 import io.stackctl.text.ByteSizes;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Describes how a bind mount is deployed, as one line of the deploy plan. */
@@ -15,7 +16,13 @@ final class BindListing {
     private BindListing() {}
 
     /** {@code replacesWritableCopies} is true if each current task has its own writable copy of the uploaded files. */
-    static String line(String service, Mount mount, Resolved bind, BindNames names, boolean replacesWritableCopies) {
+    static String line(
+            String service,
+            Mount mount,
+            Resolved bind,
+            BindNames names,
+            boolean replacesWritableCopies,
+            Function<Outcome.Volume.Reason, String> wording) {
         String remedy = bind.source().origin() == BindSource.Origin.ABSOLUTE ? "" : " (`x-bind: sync` keeps writes)";
         var text = switch (bind.outcome()) {
             case Outcome.Upload(var tree) ->
@@ -28,7 +35,7 @@ final class BindListing {
             case Outcome.Volume(var reason, var files) ->
                 bind.subpath().map(path -> path + " in ").orElse("") + "volume " + names.volume(bind.volumeRoot())
                         + " ("
-                        + reason + ")"
+                        + wording.apply(reason) + ")"
                         + files.map(tree -> tree.isEmptyFile() ? "; no content is sent" : "; " + upload(tree, ""))
                                 .orElse("")
                         + (replacesWritableCopies ? CARRIED_OVER_WRITES_NOTE : "");
@@ -37,6 +44,13 @@ final class BindListing {
         };
         return TerminalText.singleLine(
                 "Bind " + bind.source().name() + " -> " + service + ":" + mount.target() + ": " + text);
+    }
+
+    /** Whether the line tells of writes that are lost or files that are left out, which every deploy must repeat. */
+    static boolean hasCaveat(Mount mount, Resolved bind) {
+        return bind.outcome() instanceof Outcome.Upload(var tree)
+                ? !mount.readOnly() || !tree.ignored().isEmpty()
+                : bind.syncedFiles().filter(files -> !files.ignored().isEmpty()).isPresent();
     }
 
     private static String upload(BoundTree tree, String note) {

@@ -1,8 +1,10 @@
 package io.stackctl.cli.binds;
 
+import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.SourceLabel;
 import java.util.List;
@@ -18,11 +20,63 @@ import java.util.stream.Stream;
  *
  * @param volumes the labels of each volume in the cluster, by name; a volume's labels are empty if its node is down
  * @param services the stack's current services
+ * @param configs the stack's current configs
  * @param supportsSync whether every manager supports {@link ArchiveConfigs#SYNC_FORMAT}
  */
 public record DeployedBinds(
-        Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean supportsSync) {
+        Map<String, Map<String, String>> volumes,
+        List<ServiceSpec> services,
+        List<ConfigSpec> configs,
+        boolean supportsSync) {
     public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of(), true);
+
+    public DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean supportsSync) {
+        this(volumes, services, List.of(), supportsSync);
+    }
+
+    /** Whether the deployed service already has at {@code target} what {@code stack} mounts there, with the same files. */
+    boolean isUnchanged(StackSpec stack, String service, String target) {
+        var wanted = Provided.at(target, service, stack.services(), stack.configs());
+        return !wanted.isEmpty() && wanted.equals(Provided.at(target, service, services, configs));
+    }
+
+    /** What a service has at one path. */
+    private record Provided(List<MountSpec> mounts, List<FileReference> files) {
+        static Provided at(String target, String name, List<ServiceSpec> services, List<ConfigSpec> configs) {
+            var containers = services.stream()
+                    .filter(service -> service.name().equals(name))
+                    .map(ServiceSpec::container)
+                    .toList();
+            return new Provided(
+                    containers.stream()
+                            .flatMap(container -> container.mounts().stream())
+                            .filter(mount -> isSamePath(mount.target(), target))
+                            .toList(),
+                    containers.stream()
+                            .flatMap(container -> container.configs().stream())
+                            .filter(file -> isSamePath(file.target(), target))
+                            .map(file -> withVersion(file, configs))
+                            .toList());
+        }
+
+        private static boolean isSamePath(String first, String second) {
+            return first.replaceFirst("/+$", "").equals(second.replaceFirst("/+$", ""));
+        }
+
+        private static FileReference withVersion(FileReference file, List<ConfigSpec> configs) {
+            return file.version()
+                    .or(() -> configs.stream()
+                            .filter(config -> config.name().equals(file.name()))
+                            .findFirst()
+                            .flatMap(ConfigSpec::version))
+                    .map(file::pinned)
+                    .orElse(file);
+        }
+
+        boolean isEmpty() {
+            return mounts.isEmpty() && files.isEmpty();
+        }
+    }
 
     /**
      * Returns the bind mount sources that have a volume, in the format of {@link BindSource#name}. {@code bound} lists

@@ -8,7 +8,18 @@ sealed interface Outcome {
     record Upload(BoundTree tree) implements Outcome {}
 
     /** A local volume replaces the directory. {@code files} become part of the revision, and are written to the volume. */
-    record Volume(String reason, Optional<BoundTree> files) implements Outcome {
+    record Volume(Reason reason, Optional<BoundTree> files) implements Outcome {
+        static final Volume MISSING =
+                new Volume(new Reason("no local files to upload", "missing here"), Optional.empty());
+        static final Volume EMPTY = new Volume(new Reason("no local files to upload", "empty here"), Optional.empty());
+
+        /** Why the path becomes a volume. {@code json} keeps the released wording for scripts. */
+        record Reason(String text, String json) {}
+
+        Volume(String reason, Optional<BoundTree> files) {
+            this(new Reason(reason, reason), files);
+        }
+
         Volume(String reason) {
             this(reason, Optional.empty());
         }

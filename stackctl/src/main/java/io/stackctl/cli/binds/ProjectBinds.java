@@ -46,14 +46,19 @@ public final class ProjectBinds {
      * @param stack empty if there are errors
      * @param archives the contents of the configs that were added to the stack, by name
      * @param largeUploads the uploads whose contents must be sent before the deploy
-     * @param listing a line for each bind and each warning, for the plan
+     * @param notes a line for each bind and each warning, for the plan
      */
     public record Result(
             Optional<StackSpec> stack,
             SortedMap<String, Bytes> archives,
             List<LargeUpload> largeUploads,
-            List<String> listing,
-            Diagnostics diagnostics) {}
+            PlanNotes notes,
+            Diagnostics diagnostics) {
+        /** The lines for people. */
+        public List<String> listing() {
+            return notes.text();
+        }
+    }
 
     private ProjectBinds(ComposeFile file, StackSpec stack, Path directory, DeployedBinds deployed) {
         this.deployed = deployed;
@@ -72,7 +77,7 @@ public final class ProjectBinds {
     public static Result resolve(ComposeFile file, StackSpec stack, Path directory, DeployedBinds deployed) {
         return hasBinds(file)
                 ? new ProjectBinds(file, stack, directory.toAbsolutePath().normalize(), deployed).resolve()
-                : new Result(Optional.of(stack), new TreeMap<>(), List.of(), List.of(), Diagnostics.none());
+                : new Result(Optional.of(stack), new TreeMap<>(), List.of(), PlanNotes.NONE, Diagnostics.none());
     }
 
     /** Resolves the binds as for a first deploy. */
@@ -103,7 +108,7 @@ public final class ProjectBinds {
                     checkInnerVolumes(bind.source());
                 }
                 if (!synced || bind.subpath().isEmpty()) {
-                    warnOfLocalFiles(bind, reason);
+                    warnOfLocalFiles(bind, reason.text());
                 }
             }
         }
@@ -120,7 +125,7 @@ public final class ProjectBinds {
                 Optional.of(rewritten).filter(_ -> !diagnostics.hasErrors()),
                 archives,
                 List.copyOf(largeUploads),
-                listing(resolver.warnings(resolved, bound)),
+                notes(rewritten).and(remarks(resolver.warnings(resolved, bound))),
                 diagnostics.toDiagnostics());
     }
 
@@ -235,21 +240,34 @@ public final class ProjectBinds {
                 Optional.of(ArchiveConfigs.DRIVER));
     }
 
-    private List<String> listing(List<String> warnings) {
-        var lines = new ArrayList<String>();
+    private PlanNotes notes(StackSpec rewritten) {
+        var text = new ArrayList<String>();
+        var json = new ArrayList<String>();
         file.services().forEach((service, declared) -> {
             for (var mount : declared.mounts()) {
-                if (mount.project().isPresent() && BindSources.isAbsoluteUnixPath(BindSources.source(mount))) {
-                    Optional.ofNullable(resolved.get(paths.path(BindSources.source(mount))))
-                            .ifPresent(bind -> lines.add(BindListing.line(
-                                    service,
-                                    mount,
-                                    bind,
-                                    names,
-                                    deployed.hasWritableCopies(names.config(bind.source())))));
-                }
+                bindOf(mount).ifPresent(bind -> {
+                    boolean writableCopies = deployed.hasWritableCopies(names.config(bind.source()));
+                    json.add(
+                            BindListing.line(service, mount, bind, names, writableCopies, Outcome.Volume.Reason::json));
+                    if (BindListing.hasCaveat(mount, bind)
+                            || !deployed.isUnchanged(rewritten, stack.name() + "_" + service, mount.target())) {
+                        text.add(BindListing.line(
+                                service, mount, bind, names, writableCopies, Outcome.Volume.Reason::text));
+                    }
+                });
             }
         });
+        return new PlanNotes(text, json, json.size() - text.size());
+    }
+
+    private Optional<Resolved> bindOf(Mount mount) {
+        return mount.project().isPresent() && BindSources.isAbsoluteUnixPath(BindSources.source(mount))
+                ? Optional.ofNullable(resolved.get(paths.path(BindSources.source(mount))))
+                : Optional.empty();
+    }
+
+    private List<String> remarks(List<String> warnings) {
+        var lines = new ArrayList<String>();
         largeUploads.forEach(upload -> lines.add(TerminalText.singleLine("Large upload " + upload.name()
                 + ": stored encrypted with the cluster's images, which `cluster backup` omits")));
         warnings.forEach(warning -> lines.add(TerminalText.singleLine("WARNING: " + warning)));

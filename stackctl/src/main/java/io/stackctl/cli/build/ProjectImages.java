@@ -8,12 +8,15 @@ import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.image.ImagePush;
 import io.stackctl.cli.image.LocalEngine;
 import io.stackctl.cli.image.NodePlatforms;
+import io.stackctl.cli.image.PushedImage;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -43,6 +46,7 @@ public final class ProjectImages {
     private final ClusterClient client;
     private final Delivery delivery;
     private final boolean quiet;
+    private int unchangedCount;
 
     public ProjectImages(CommandContext context, ClusterClient client, Delivery delivery, boolean quiet) {
         this.context = context;
@@ -94,11 +98,7 @@ public final class ProjectImages {
         if (plan.isPresent() && !plan.get().uncheckedServices().isEmpty()) {
             reasons.putAll(local.unresolvable(plan.get(), preflight.deployedServices(request), this::printNotice));
         }
-        reasons.forEach((image, reason) -> {
-            printNotice("Image " + image + " is taken from the local Docker Engine, because the nodes cannot pull it"
-                    + (reason.isEmpty() ? "" : ": " + reason));
-            uploads.add(new Upload(image, List.of(image), platforms));
-        });
+        reasons.keySet().forEach(image -> uploads.add(new Upload(image, List.of(image), platforms)));
         boolean shouldUpload = delivery != Delivery.NONE && (uploadsFiles || !uploads.isEmpty());
         if (shouldUpload) {
             client.images().checkUploadAllowed(request.stack().name());
@@ -106,10 +106,10 @@ public final class ProjectImages {
 
         var built = targets.isEmpty() ? request : build(file, targets, request);
         if (shouldUpload && (!preflight.isConclusive() || request.settings().needsFinalImages())) {
-            var _ = preflight.check(pinToUploadedImages(built, uploads, false));
+            var _ = preflight.check(pinWithoutUpload(built, uploads));
         }
         // Uploads come last, because managers delete an uploaded image if no deploy uses it soon.
-        return pinToUploadedImages(built, uploads, shouldUpload);
+        return uploads.isEmpty() ? built : deliver(built, uploads, reasons, preflight.deployedServices(request));
     }
 
     /** The arguments for uploading an image from the local Docker Engine with {@link ImagePush}. */
@@ -145,17 +145,66 @@ public final class ProjectImages {
         return pinned;
     }
 
-    private Requests.Deploy pinToUploadedImages(Requests.Deploy request, List<Upload> uploads, boolean send)
-            throws CommandException, ClusterException, InterruptedException {
+    private Requests.Deploy pinWithoutUpload(Requests.Deploy request, List<Upload> uploads)
+            throws CommandException, InterruptedException {
         var pinned = request;
         for (var upload : uploads) {
-            var image = send
-                    ? new ImagePush(context, client, quiet)
-                            .push(request.stack().name(), upload.image(), upload.local(), upload.nodes())
-                    : ImagePush.identify(context, upload.image(), upload.local(), upload.nodes());
+            pinned = pin(pinned, upload.image(), identify(upload)::applyTo);
+        }
+        return pinned;
+    }
+
+    private PushedImage identify(Upload upload) throws CommandException, InterruptedException {
+        return ImagePush.identify(context, upload.image(), upload.local(), upload.nodes());
+    }
+
+    /** {@code reasons} has the registry's answer, which may be empty, for each image that is not built. */
+    private Requests.Deploy deliver(
+            Requests.Deploy request, List<Upload> uploads, Map<String, String> reasons, List<ServiceSpec> deployed)
+            throws CommandException, ClusterException, InterruptedException {
+        String stack = request.stack().name();
+        List<String> stored = reasons.isEmpty() ? List.of() : storedReferences(stack);
+        var pinned = request;
+        for (var upload : uploads) {
+            Optional<ImagePush.Sent> sent = delivery == Delivery.NONE
+                    ? Optional.empty()
+                    : Optional.of(new ImagePush(context, client, quiet)
+                            .send(stack, upload.image(), upload.local(), upload.nodes()));
+            var image = sent.isPresent() ? sent.get().image() : identify(upload);
+            boolean nothingSent = sent.filter(result -> result.layers() > 0).isEmpty();
+            var reason = Optional.ofNullable(reasons.get(upload.image()));
+            if (nothingSent
+                    && deployed.stream()
+                            .anyMatch(spec -> spec.container().image().equals(image.reference()))) {
+                unchangedCount++;
+            } else if (nothingSent && reason.isPresent() && stored.contains(image.reference())) {
+                printNotice("Image " + upload.image() + " is already stored in the cluster");
+            } else {
+                reason.ifPresent(text -> printNotice("Image " + upload.image()
+                        + " is taken from the local Docker Engine, because the nodes cannot pull it"
+                        + (text.isEmpty() ? "" : ": " + text)));
+                sent.ifPresent(result -> printNotice(result.summary()));
+            }
             pinned = pin(pinned, upload.image(), image::applyTo);
         }
         return pinned;
+    }
+
+    private List<String> storedReferences(String stack) throws InterruptedException {
+        try {
+            return client.images().list().stream()
+                    .filter(image -> image.stack().isEmpty() || image.stack().equals(stack))
+                    .map(image -> image.reference())
+                    .toList();
+        } catch (ClusterException _) {
+            // The list only chooses the wording of a notice, so a manager or role without it must not fail the deploy.
+            return List.of();
+        }
+    }
+
+    /** After {@link #resolve}, the number of images that got no line because the stack already runs them. */
+    public int unchangedCount() {
+        return unchangedCount;
     }
 
     /**

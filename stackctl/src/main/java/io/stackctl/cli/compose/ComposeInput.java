@@ -258,10 +258,14 @@ final class ComposeInput {
         if (reading != Reading.PROJECT) {
             return binds;
         }
-        var listing = new ArrayList<>(binds.listing());
-        var colocatedStack = HostSharing.of(stack).apply(deployed.supportsSync(), listing::add);
+        var sharing = new ArrayList<String>();
+        var colocatedStack = HostSharing.of(stack).apply(deployed.supportsSync(), sharing::add);
         return new ProjectBinds.Result(
-                Optional.of(colocatedStack), binds.archives(), binds.largeUploads(), listing, binds.diagnostics());
+                Optional.of(colocatedStack),
+                binds.archives(),
+                binds.largeUploads(),
+                binds.notes().and(sharing),
+                binds.diagnostics());
     }
 
     private static String declaredName(ComposeFile file) {
@@ -287,13 +291,12 @@ final class ComposeInput {
         return converted;
     }
 
-    /** Returns a line for each key read so far that Docker ignores but stackctl applies. */
-    List<String> honoredKeyNotes() {
+    /** Names each key read so far that Docker ignores but stackctl applies, with its location. */
+    List<String> honoredKeys() {
         return notes.stream()
                 .filter(note -> note.code() == Code.NOW_HONOURED)
-                .map(note ->
-                        "! now honoured: " + note.message().replace("`", "").replaceFirst(" is (honoured|applied)$", "")
-                                + note.span().map(span -> " (" + span + ")").orElse(""))
+                .map(note -> note.message().replace("`", "").replaceFirst(" is (honoured|applied)$", "")
+                        + note.span().map(span -> " (" + span + ")").orElse(""))
                 .toList();
     }
 

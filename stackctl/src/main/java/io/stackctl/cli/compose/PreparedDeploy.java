@@ -1,6 +1,7 @@
 package io.stackctl.cli.compose;
 
 import io.stackctl.cli.binds.LargeUpload;
+import io.stackctl.cli.binds.PlanNotes;
 import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.client.ClusterClient;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * A deploy request, and what the later steps need from its compose files.
@@ -26,7 +28,7 @@ import java.util.SortedMap;
  * @param wholeStack the stack with all active services, selected or not
  * @param fileToBuild the merged compose file; present only if its images are to be built
  * @param notes notes for the plan about a project's bind mounts
- * @param honoredKeyNotes a note for each key that Docker ignores but stackctl applies
+ * @param honoredKeys the keys that Docker ignores but stackctl applies, each with its location
  * @param locations each service's location in the files, by short name
  * @param secretValues the contents of all secrets of {@code wholeStack}, which no output may show
  */
@@ -35,22 +37,56 @@ public record PreparedDeploy(
         StackSpec wholeStack,
         Optional<ComposeFile> fileToBuild,
         List<LargeUpload> largeUploads,
-        List<String> notes,
-        List<String> honoredKeyNotes,
+        PlanNotes notes,
+        Unchanged unchanged,
+        List<String> honoredKeys,
         SortedMap<String, SourceLocation> locations,
         ViolationLocator locator,
         List<Bytes> secretValues) {
     public PreparedDeploy withRequest(Requests.Deploy other) {
-        return new PreparedDeploy(
-                other, wholeStack, fileToBuild, largeUploads, notes, honoredKeyNotes, locations, locator, secretValues);
+        return with(other, unchanged);
     }
 
-    /** Returns the notes only if the steps create a service, so that they are not repeated for every update. */
+    private PreparedDeploy with(Requests.Deploy other, Unchanged counts) {
+        return new PreparedDeploy(
+                other,
+                wholeStack,
+                fileToBuild,
+                largeUploads,
+                notes,
+                counts,
+                honoredKeys,
+                locations,
+                locator,
+                secretValues);
+    }
+
+    /** Returns every note in the released wording, on which scripts may depend. */
+    public List<String> jsonNotes() {
+        return Stream.concat(honoredKeys.stream().map("! now honoured: "::concat), notes.json().stream())
+                .toList();
+    }
+
+    /** Returns the notes for people about a plan with these steps. */
+    public List<String> textNotes(List<PlanStep> steps) {
+        return Stream.of(
+                        honoredKeyNotes(steps),
+                        notes.text(),
+                        unchanged.line().stream().toList())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns a note for each honored key, but only if the steps create a service, so that they are not repeated for every update. */
     public List<String> honoredKeyNotes(List<PlanStep> steps) {
         boolean createsService = steps.stream()
                 .anyMatch(step ->
                         step instanceof PlanStep.Create && step.subject().kind() == ObjectKind.SERVICE);
-        return createsService ? honoredKeyNotes : List.of();
+        return createsService
+                ? honoredKeys.stream()
+                        .map(key -> "Note: applied here, but ignored by docker stack: " + key)
+                        .toList()
+                : List.of();
     }
 
     /**
@@ -64,12 +100,12 @@ public record PreparedDeploy(
             return this;
         }
         var uploads = delivery == ProjectImages.Delivery.NONE ? List.<LargeUpload>of() : largeUploads;
-        var pinned = new ProjectImages(context, client, delivery, quiet)
-                .resolve(fileToBuild.get(), wholeStack, request, !uploads.isEmpty());
+        var images = new ProjectImages(context, client, delivery, quiet);
+        var pinned = images.resolve(fileToBuild.get(), wholeStack, request, !uploads.isEmpty());
         for (var upload : uploads) {
             upload.send(context, client, request.stack().name(), quiet);
         }
-        return withRequest(pinned);
+        return with(pinned, new Unchanged(unchanged.binds(), images.unchangedCount()));
     }
 
     /** Fails if the request conflicts with a service that it skips. The result holds only under the stack's lock. */

@@ -136,16 +136,16 @@ public final class StackInput {
         }
 
         var converted = files.convert(stack, file);
-        var honoredKeyNotes = files.honoredKeyNotes();
+        var honoredKeys = files.honoredKeys();
         Target target = isProject() ? fetchTarget(context, stack, file) : new Target(0, DeployedBinds.NONE);
         DeployedBinds deployed = target.binds();
         var binds = files.resolveBinds(file, converted.stack().orElseThrow(), deployed);
-        var notes = new ArrayList<>(binds.listing());
+        var notes = binds.notes();
         var wholeStack = binds.stack().orElseThrow();
         if (isProject() && deployed.supportsSync()) {
             wholeStack = withProjectBehavior(wholeStack);
         } else if (isProject() && declaresAnonymousVolumes(wholeStack)) {
-            notes.add("WARNING: anonymous volumes are not kept until every manager is upgraded");
+            notes = notes.and(List.of("WARNING: anonymous volumes are not kept until every manager is upgraded"));
         }
 
         if (isProject()) {
@@ -191,7 +191,8 @@ public final class StackInput {
                 fileToBuild,
                 largeUploads,
                 notes,
-                honoredKeyNotes,
+                new Unchanged(notes.unchangedBinds(), 0),
+                honoredKeys,
                 locations,
                 locator,
                 secretValues);
@@ -300,7 +301,8 @@ public final class StackInput {
             volumes.put(volume.name(), labels);
         }
         try {
-            return new DeployedBinds(volumes, client.revisions().describe(stack).services(), supportsSync);
+            var current = client.revisions().describe(stack);
+            return new DeployedBinds(volumes, current.services(), current.configs(), supportsSync);
         } catch (ClusterException failure) {
             if (failure.reason() != ClusterException.Reason.NOT_FOUND) {
                 throw failure;

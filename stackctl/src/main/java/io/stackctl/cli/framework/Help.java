@@ -45,7 +45,7 @@ public final class Help {
         paragraph(HelpText.oneLine(spec.usageMessage().description()));
         if (spec.parent() == null) {
             categories();
-            options("Global Options", HelpText.options(spec));
+            table("Global Options", optionRows(HelpText.options(spec)));
             examples();
             return;
         }
@@ -55,7 +55,8 @@ public final class Help {
                 HelpText.arguments(spec).stream()
                         .map(argument -> new Row(argument.paramLabel(), HelpText.oneLine(argument.description())))
                         .toList());
-        options("Options", HelpText.ownOptions(spec));
+        int labelWidth = labelWidth(optionRows(HelpText.ownOptions(spec)));
+        HelpText.optionGroups(spec).forEach((heading, options) -> table(heading, optionRows(options), labelWidth));
         table("Commands", commands());
         examples();
         paragraph(
@@ -97,16 +98,14 @@ public final class Help {
     }
 
     /**
-     * Adds a table of options, indented so that the long names line up, whether or not an option also has a short name.
+     * Returns a row for each option, indented so that the long names line up, whether or not an option also has a short name.
      */
-    private void options(String heading, List<OptionSpec> options) {
-        table(
-                heading,
-                options.stream()
-                        .map(option -> new Row(
-                                (option.shortestName().startsWith("--") ? "    " : "") + HelpText.label(option),
-                                HelpText.oneLine(option.description())))
-                        .toList());
+    private static List<Row> optionRows(List<OptionSpec> options) {
+        return options.stream()
+                .map(option -> new Row(
+                        (option.shortestName().startsWith("--") ? "    " : "") + HelpText.label(option),
+                        HelpText.oneLine(option.description())))
+                .toList();
     }
 
     /** Examples are not wrapped, so that they can be copied. */

@@ -3,7 +3,10 @@ package io.stackctl.cli.framework;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -64,6 +67,19 @@ public final class HelpText {
 
     public static List<OptionSpec> ownOptions(CommandSpec spec) {
         return options(spec).stream().filter(option -> !isGlobal(option)).toList();
+    }
+
+    /** Returns the command's own options by heading. No group is empty. */
+    public static SequencedMap<String, List<OptionSpec>> optionGroups(CommandSpec spec) {
+        boolean grouped = spec.userObject() instanceof GroupedOptions;
+        var byCategory = new TreeMap<OptionCategory, List<OptionSpec>>();
+        for (var option : ownOptions(spec)) {
+            var category = grouped ? OptionCategory.of(option.longestName()) : OptionCategory.OTHER;
+            byCategory.computeIfAbsent(category, _ -> new ArrayList<>()).add(option);
+        }
+        var groups = new LinkedHashMap<String, List<OptionSpec>>();
+        byCategory.forEach((category, options) -> groups.put(category.title(), options));
+        return groups;
     }
 
     public static List<OptionSpec> globalOptions(CommandSpec spec) {

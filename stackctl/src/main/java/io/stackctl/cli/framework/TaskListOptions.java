@@ -11,6 +11,8 @@ import io.stackctl.cli.output.Output;
 import io.stackctl.cli.progress.NextRuns;
 import io.stackctl.report.HeldUpdates;
 import io.stackctl.report.ServiceState;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -28,8 +30,11 @@ public final class TaskListOptions {
     @Mixin
     private final QuietOption quiet = new QuietOption();
 
-    @Mixin
-    private final FilterOption filter = new FilterOption();
+    @Option(
+            names = {"-f", "--filter"},
+            paramLabel = "NAME=VALUE",
+            description = "Filter tasks by id, name, node or desired-state")
+    private List<String> filterFlags = new ArrayList<>();
 
     /** Formats the tasks in a response; returns an empty string if no task matches. */
     public interface Printer {
@@ -38,7 +43,7 @@ public final class TaskListOptions {
 
     /** Validates the flags before any request is sent. */
     public Printer printer(CommandContext context) throws CommandException {
-        var filters = TaskRows.filters(filter.flags);
+        var filters = TaskRows.filters(filterFlags);
         Output output = format.output();
         var listing = new Listing(TaskRows.LAYOUT, output, quiet.quiet);
         var options = new TaskRows.Options(

@@ -54,14 +54,26 @@ public final class ImagePush {
         }
     }
 
+    /** A finished upload. {@code layers} counts those that had to be sent, and {@code summary} is the line to print. */
+    public record Sent(PushedImage image, int layers, String summary) {}
+
     /** Uploads an image for a deploy of the stack. The cluster keeps it while a retained revision uses it. */
-    public PushedImage push(String stack, String name, List<String> localImages, NodePlatforms nodes)
+    public Sent send(String stack, String name, List<String> localImages, NodePlatforms nodes)
             throws CommandException, ClusterException, InterruptedException {
-        return push(stack, name, localImages, nodes, false);
+        return send(stack, name, localImages, nodes, false);
     }
 
     /** Uploads an image. If {@code tag} is set, later deploys resolve {@code name} to this image. */
     public PushedImage push(String stack, String name, List<String> localImages, NodePlatforms nodes, boolean tag)
+            throws CommandException, ClusterException, InterruptedException {
+        var sent = send(stack, name, localImages, nodes, tag);
+        if (!quiet) {
+            context.printNotice(sent.summary());
+        }
+        return sent.image();
+    }
+
+    private Sent send(String stack, String name, List<String> localImages, NodePlatforms nodes, boolean tag)
             throws CommandException, ClusterException, InterruptedException {
         try (var progress = new TransferLine(context, quiet);
                 var blobs = new LocalBlobs(name, progress)) {
@@ -78,13 +90,13 @@ public final class ImagePush {
                     .flatMap(config -> config.layers().stream())
                     .distinct()
                     .count();
-            progress.step("Image " + name + ": sent " + uploaded.layers() + " of " + layers
+            String summary = "Image " + name + ": sent " + uploaded.layers() + " of " + layers
                     + (layers == 1 ? " layer (" : " layers (") + ByteSizes.rounded(uploaded.bytes(), 1) + ") for "
                     + image.platforms().stream()
                             .map(platform -> platform.os() + "/" + platform.architecture())
                             .sorted()
-                            .collect(Collectors.joining(", ")));
-            return new PushedImage(uploaded.reference(), image.platforms());
+                            .collect(Collectors.joining(", "));
+            return new Sent(new PushedImage(uploaded.reference(), image.platforms()), uploaded.layers(), summary);
         } catch (IOException | DecodeException failure) {
             throw unreadable(name, failure);
         }

@@ -301,7 +301,7 @@ class DeployedBindsTest {
         assertThat(last.listing().getLast())
                 .startsWith(
                         "WARNING: volume shop_dir.data.db is mounted at ./data/db and hides any files that volume shop_dir.data");
-        assertThat(resolve("./data:/data").listing()).hasSize(1);
+        assertThat(resolve("./data:/data").notes().json()).hasSize(1);
     }
 
     @Test

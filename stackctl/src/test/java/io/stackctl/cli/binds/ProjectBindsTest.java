@@ -62,16 +62,16 @@ class ProjectBindsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             # files | .gitignore | mount | outcome
-            | | ./data:/data | volume shop_dir.data (missing here)
-            | | ./certs:/certs:ro | volume shop_dir.certs (missing here)
+            | | ./data:/data | volume shop_dir.data (no local files to upload)
+            | | ./certs:/certs:ro | volume shop_dir.certs (no local files to upload)
             | | ../shared/db:/db | volume shop_dir.shared.db-
             | | ~/notes:/notes | volume shop_dir.notes-
-            a/b/.gitkeep | | ./a/b:/data | volume shop_dir.a.b (empty here)
+            a/b/.gitkeep | | ./a/b:/data | volume shop_dir.a.b (no local files to upload)
             data/PG_VERSION | data/ | ./data:/data | volume shop_dir.data (ignored by git)
             data/x data/.gitkeep | data/x | ./data:/data | volume shop_dir.data (its contents are ignored by git)
             nginx.conf | | ./nginx.conf:/etc/nginx/nginx.conf | uploaded (1 file, 1B); each task writes to its own copy
             | | ./acme.json:/etc/traefik/acme.json | (keeps what tasks write); no content is sent
-            | | ./graph.db:/data | (missing here)
+            | | ./graph.db:/data | (no local files to upload)
             state.json | | ./state.json:/app/state.json | (keeps what tasks write); uploaded (1 file
             x | | {type: bind, source: ./x, target: /x, x-bind: data} | x in volume shop_dir.x (keeps what tasks write); no content
             acme.json | | {type: bind, source: ./acme.json, target: /x, x-bind: sync} | (keeps what tasks write); uploaded (1 file

@@ -141,9 +141,10 @@ public final class ClusterChecks {
             return Finding.ok("reach " + name(manager), address + " is reachable");
         } catch (IOException | IllegalArgumentException refused) {
             return Finding.fail(
-                    "reach " + name(manager),
-                    address + " is not reachable from this host: " + refused.getMessage(),
-                    "start the manager's daemon, or open its port in the firewall between the two hosts");
+                            "reach " + name(manager),
+                            address + " is not reachable from this host: " + refused.getMessage(),
+                            "start the manager's daemon, or open its port in the firewall between the two hosts")
+                    .withUnreachable(name(manager));
         }
     }
 

@@ -59,18 +59,20 @@ public final class ConnectivityChecks {
         probeResult.members().stream()
                 .filter(member -> !member.problem().isEmpty())
                 .forEach(member -> findings.add(Finding.warn(
-                        CHECK,
-                        name(member.node()) + " was not tested: " + member.problem(),
-                        "check its daemon's log; the host needs iproute2, nftables and kernel support for VXLAN")));
+                                CHECK,
+                                name(member.node()) + " was not tested: " + member.problem(),
+                                "check its daemon's log; the host needs iproute2, nftables and kernel support for VXLAN")
+                        .withUnreachable(name(member.node()))));
         groupFailures(path -> path.tunnelTested() && !path.responded())
-                .forEach(group -> findings.add(packetLoss(group)));
+                .forEach(group -> findings.add(packetLoss(group).withUnreachable(commonNodes(group))));
         groupFailures(path -> path.responded() && path.largestPacket() < path.mtu())
                 .forEach(group -> findings.add(mtuTooSmall(group)));
         groupFailures(path -> path.responded()
                         && path.largestPacket() == path.mtu()
                         && !path.streamProblem().isEmpty())
                 .forEach(group -> findings.add(tcpFailure(group)));
-        groupFailures(NetworkPath::encryptedUnreachable).forEach(group -> findings.add(wireguardFailure(group)));
+        groupFailures(NetworkPath::encryptedUnreachable)
+                .forEach(group -> findings.add(wireguardFailure(group).withUnreachable(commonNodes(group))));
         if (findings.isEmpty()) {
             findings.add(Finding.ok(
                     CHECK,
@@ -80,15 +82,26 @@ public final class ConnectivityChecks {
         return findings;
     }
 
+    /** The names of the nodes that are part of every failing path of the group. */
+    private String[] commonNodes(PathFailures group) {
+        var others = group.otherNodes();
+        return others.size() == 1
+                ? new String[] {name(group.host()), name(others.first())}
+                : new String[] {name(group.host())};
+    }
+
     private void checkDaemonPorts(List<Finding> findings) {
         var closed = probeResult.paths().stream()
                 .filter(path -> !path.daemonProblem().isEmpty())
                 .collect(Collectors.groupingBy(NetworkPath::to, TreeMap::new, Collectors.toList()));
         closed.forEach((to, paths) -> findings.add(Finding.fail(
-                "daemon of " + name(to),
-                paths.getFirst().daemonProblem() + ", as seen from "
-                        + names(paths.stream().map(NetworkPath::from).collect(Collectors.toCollection(TreeSet::new))),
-                "open that TCP port on " + name(to) + " to the other nodes")));
+                        "daemon of " + name(to),
+                        paths.getFirst().daemonProblem() + ", as seen from "
+                                + names(paths.stream()
+                                        .map(NetworkPath::from)
+                                        .collect(Collectors.toCollection(TreeSet::new))),
+                        "open that TCP port on " + name(to) + " to the other nodes")
+                .withUnreachable(name(to))));
     }
 
     /**

@@ -17,6 +17,7 @@ import io.stackctl.cli.framework.Limits;
 import io.stackctl.cli.framework.TerminalWidth;
 import io.stackctl.cli.listing.TaskRows;
 import io.stackctl.cli.output.Listing;
+import io.stackctl.cli.output.Output;
 import io.stackctl.problem.Problem;
 import io.stackctl.wire.Build;
 import java.nio.file.Path;
@@ -65,7 +66,12 @@ public final class DoctorCommand implements Callable<Integer> {
         if (context.terminal().outIsTerminal() && !format.isSpecified()) {
             FindingSummary.lines(findings, TerminalWidth.ofOutput(context)).forEach(context::printLine);
         } else {
-            context.print(listing.print(findings.stream().map(FindingRows::of).toList()));
+            boolean forPeople = context.terminal().outIsTerminal()
+                    && format.output() instanceof Output.Table(var template)
+                    && template.isEmpty();
+            context.print(listing.print(findings.stream()
+                    .map(forPeople ? FindingRows::titled : FindingRows::of)
+                    .toList()));
         }
         boolean failed = findings.stream().anyMatch(finding -> finding.level() == Finding.Level.FAIL);
         return (failed ? ExitCode.ERROR : ExitCode.SUCCESS).number();

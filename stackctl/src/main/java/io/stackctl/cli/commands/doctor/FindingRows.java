@@ -22,6 +22,11 @@ public final class FindingRows {
 
     private FindingRows() {}
 
+    /** Like {@link #of}, with the check's name for people instead of the one for scripts. */
+    static Value.Struct titled(Finding finding) {
+        return of(new Finding(finding.level(), finding.title(), finding.text(), finding.remedy()));
+    }
+
     public static Value.Struct of(Finding finding) {
         return new RowBuilder()
                 .put("Level", finding.level().name().toLowerCase(Locale.ROOT))

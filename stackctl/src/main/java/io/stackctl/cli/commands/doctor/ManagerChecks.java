@@ -69,13 +69,14 @@ public final class ManagerChecks {
         for (var other : from.peers()) {
             if (!other.problem().isEmpty()) {
                 findings.add(Finding.fail(
-                        "way " + name(from.node()) + " to " + name(other.node()),
-                        other.problem(),
-                        other.denied()
-                                ? name(other.node()) + " is running, but does not accept " + name(from.node())
-                                        + " as a manager; compare stackctl node ls on both"
-                                : "start the daemon on " + name(other.node()) + ", or open its port to "
-                                        + name(from.node())));
+                                "way " + name(from.node()) + " to " + name(other.node()),
+                                other.problem(),
+                                other.denied()
+                                        ? name(other.node()) + " is running, but does not accept " + name(from.node())
+                                                + " as a manager; compare stackctl node ls on both"
+                                        : "start the daemon on " + name(other.node()) + ", or open its port to "
+                                                + name(from.node()))
+                        .withUnreachable(name(from.node()), name(other.node())));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.doctor;
 
 import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 
@@ -9,8 +10,16 @@ public final class ProblemFindings {
     private ProblemFindings() {}
 
     public static Finding of(Problem problem) {
-        return new Finding(
+        var finding = new Finding(
                 level(problem), check(problem), text(problem), problem.remedy().text());
+        return isolatesNode(problem) ? finding.isolating(problem.subject()) : finding;
+    }
+
+    /** A node reports the loss of its address as a condition of its routes. */
+    private static boolean isolatesNode(Problem problem) {
+        return problem.kind() == ProblemKind.NODE_DOWN
+                || (problem.kind() == ProblemKind.NODE_CONDITION
+                        && problem.id().endsWith("/" + NodeCondition.Kind.ROUTES.label()));
     }
 
     /** 1.0.0 showed quarantines only to admins, so the other roles keep their exit code. */

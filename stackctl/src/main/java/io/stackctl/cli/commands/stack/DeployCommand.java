@@ -13,6 +13,7 @@ import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.GroupedOptions;
 import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.StackNames;
@@ -55,12 +56,15 @@ import picocli.CommandLine.Parameters;
             "  stackctl deploy -c docker-compose.yml --canary 1 demo",
             "  stackctl deploy -c docker-compose.yml --plan 7d1c0a52b1e94f30 -m 'release 1.4.2' demo",
             "",
+            "With --project, --timeout also affects the rollout: a new task that is still unhealthy when it expires "
+                    + "fails the deploy, and a timeout above 10m stretches the progress deadline in proportion.",
+            "--lock-wait also limits the wait for the pre-deploy commands of an earlier deploy.",
             "Exit codes: 0 converged, or the canary is serving; 3 rolled back; 4 failed and not rolled "
                     + "back; 5 timed out; 6 tasks cannot be placed; 7 stack locked, plan stale or deploy "
                     + "superseded; 130 interrupted.",
             "After exit code 5 or 130, the rollout continues in the cluster."
         })
-public final class DeployCommand implements Callable<Integer>, ProjectCommand {
+public final class DeployCommand implements Callable<Integer>, ProjectCommand, GroupedOptions {
     private final CommandContext context;
 
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
@@ -177,7 +181,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
                 .withTimeout(wait.givenTimeLimit().filter(_ -> !wait.detach));
         var preloading = ClassPreloading.load(context.host());
         var prepared = prepare(settings);
-        prepared.notes().forEach(context::printNotice);
+        prepared.notes().text().forEach(context::printNotice);
         var locations = prepared.locations();
         var inner = wait.printer(context, stack, locations);
         var printer = report.wrap(context, inner, stack, List.copyOf(locations.keySet()));
@@ -209,7 +213,11 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
             throws Exception {
         var delivery = push ? ProjectImages.Delivery.REGISTRY : ProjectImages.Delivery.CLUSTER;
         try (var _ = onInterrupt(printer, "interrupted: nothing was changed")) {
-            return prepared.buildAndUpload(context, client, delivery, wait.suppressesTextProgress());
+            var built = prepared.buildAndUpload(context, client, delivery, wait.suppressesTextProgress());
+            if (!wait.suppressesTextProgress()) {
+                built.unchanged().line().ifPresent(context::printNotice);
+            }
+            return built;
         }
     }
 

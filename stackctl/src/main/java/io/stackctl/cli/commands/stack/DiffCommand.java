@@ -8,6 +8,7 @@ import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.GroupedOptions;
 import io.stackctl.cli.framework.ProjectCommand;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "The manager computes the plan with the same code that applies it. To apply exactly this "
                     + "plan, run stackctl deploy --plan ID with the same options."
         })
-public final class DiffCommand implements Callable<Integer>, ProjectCommand {
+public final class DiffCommand implements Callable<Integer>, ProjectCommand, GroupedOptions {
     /** The output format of a plan. */
     public enum PlanFormat {
         TEXT,
@@ -104,11 +105,8 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
             var built = prepared.buildAndUpload(context, client, ProjectImages.Delivery.NONE, false);
             var preview = client.plan(built.request());
             var plan = preview.plan();
-            var honored =
-                    planFormat == PlanFormat.JSON ? prepared.honoredKeyNotes() : prepared.honoredKeyNotes(plan.steps());
             var notes = Stream.of(
-                            honored,
-                            prepared.notes(),
+                            planFormat == PlanFormat.JSON ? built.jsonNotes() : built.textNotes(plan.steps()),
                             SocketNotes.of(prepared.request().stack().services()))
                     .flatMap(List::stream)
                     .toList();

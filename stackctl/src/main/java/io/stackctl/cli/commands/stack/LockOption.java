@@ -16,8 +16,9 @@ final class LockOption {
     @Option(
             names = "--lock-wait",
             paramLabel = "DURATION",
-            description = "How long to wait for another command to release the stack's lock, e.g. 90s; "
-                    + "with 0, exit immediately with code 7 if the stack is locked (default: 10m)")
+            description =
+                    "Maximum time to wait for the stack's lock, such as 90s or 0, before exiting with code 7; "
+                            + "rollback and abort take the lock at once from a command that only waits for its rollout (default: 10m)")
     private Duration wait = Limits.LOCK_TIMEOUT;
 
     /** {@code report} receives progress messages while waiting. */

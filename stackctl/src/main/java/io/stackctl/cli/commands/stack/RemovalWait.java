@@ -14,7 +14,9 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.StackStatus;
 import io.stackctl.view.StackPhase;
+import io.stackctl.wire.proto.RemoveStacksReply;
 import io.stackctl.wire.retry.Deadline;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +26,7 @@ public final class RemovalWait {
     private final ClusterClient client;
     private final WaitOptions options;
     private final Deadline deadline;
-    private List<String> notFound = List.of();
+    private RemoveStacksReply removed = RemoveStacksReply.getDefaultInstance();
 
     public RemovalWait(CommandContext context, ClusterClient client, WaitOptions options) {
         this.context = context;
@@ -33,9 +35,9 @@ public final class RemovalWait {
         this.deadline = Deadline.after(options.timeLimit());
     }
 
-    /** Reports these stacks as removed only if an earlier removal of them is still in progress. */
-    RemovalWait withNotFound(List<String> stacks) {
-        notFound = stacks;
+    /** A stack that the reply did not find is reported as removed only if an earlier removal of it is still in progress. */
+    RemovalWait after(RemoveStacksReply reply) {
+        removed = reply;
         return this;
     }
 
@@ -58,7 +60,7 @@ public final class RemovalWait {
     private ExitCode await(String stack, Revision revision, StackFeed feed, ProgressPrinter printer)
             throws ClusterException, InterruptedException {
         var expected = new Expectation(revision, 0, true, List.of());
-        boolean existed = !notFound.contains(stack);
+        boolean existed = !removed.getNotFoundList().contains(stack);
         while (true) {
             var remaining = deadline.remainingIfLimited();
             if (deadline.hasExpired()) {
@@ -80,25 +82,51 @@ public final class RemovalWait {
             // alongside the new stack.
             if (current.phase() != StackPhase.REMOVING) {
                 if (existed) {
-                    printer.replaceView("removed stack " + stack
-                            + (current.phase() == StackPhase.ABSENT ? "" : ", which has since been deployed again"));
+                    printResult(
+                            stack,
+                            printer,
+                            current.phase() == StackPhase.ABSENT ? "" : "; it has since been deployed again");
                 }
                 return ExitCode.SUCCESS;
             }
             existed = true;
             printer.show(
                     StackView.of(current, expected), List.of(), context.clock().instant(), remaining);
-            if (onlyDownNodesLeft(current)) {
+            if (onlyDownNodesLeft(current, printer)) {
                 return ExitCode.SUCCESS;
             }
         }
     }
 
-    private boolean onlyDownNodesLeft(StackStatus status) {
+    private void printResult(String stack, ProgressPrinter printer, String remark) {
+        String result = "removed stack " + stack + " and its history" + removedObjects(stack) + remark;
+        if (options.isLive(context)) {
+            printer.replaceView(result);
+        } else if (!options.suppressesTextProgress()) {
+            context.printNotice(result);
+        }
+    }
+
+    private String removedObjects(String stack) {
+        var counts = new ArrayList<String>();
+        for (String kind : StackRemoval.KINDS) {
+            long count = removed.getRemovedList().stream()
+                    .filter(object ->
+                            object.getStack().equals(stack) && object.getKind().equals(kind))
+                    .count();
+            if (count > 0) {
+                counts.add(count + " " + kind + (count == 1 ? "" : "s"));
+            }
+        }
+        return counts.isEmpty() ? "" : " (" + String.join(", ", counts) + ")";
+    }
+
+    private boolean onlyDownNodesLeft(StackStatus status, ProgressPrinter printer) {
         var remaining = RemainingTasks.of(status, _ -> true);
         if (remaining.anyReachable() || remaining.downNodes().isEmpty()) {
             return false;
         }
+        printResult(status.name(), printer, "");
         context.printNotice(
                 "tasks of " + status.name() + " remain on nodes that are down, and will stop when those nodes return: "
                         + String.join(", ", remaining.downNodes()));

@@ -29,7 +29,9 @@ import picocli.CommandLine.Parameters;
             "  stackctl rm --detach demo shop",
             "  stackctl rm --volumes demo",
             "",
-            "Waits until all tasks have stopped. Named volumes are kept unless you use --volumes.",
+            "Removes the stack's services, networks, secrets, configs, uploaded images and history, so it cannot be "
+                    + "rolled back; to keep them, use stackctl stop instead.",
+            "Waits until all tasks have stopped. The data in named volumes is kept unless you use --volumes.",
             "External objects are never removed."
         })
 public final class RemoveStacksCommand implements Callable<Integer>, ProjectCommand {
@@ -102,8 +104,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
 
     private ExitCode removeKeepingVolumes(ClusterClient client) throws Exception {
         var code = new StackRemoval(context, stacks, lockOption, wait).run(client, Set.of());
-        // Listing volumes queries every node, which a script should not have to wait for.
-        if (code == ExitCode.SUCCESS && !wait.detach && wait.isLive(context)) {
+        if (code == ExitCode.SUCCESS && !wait.detach && !wait.suppressesTextProgress()) {
             printKeptVolumes(client);
         }
         return code;
@@ -136,7 +137,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         }
         volumeRemoval.runAfterStackRemoval();
         long count = volumeRemoval.volumeCount();
-        if (count > 0 && wait.isLive(context)) {
+        if (count > 0 && !wait.suppressesTextProgress()) {
             context.printNotice("removed " + count + (count == 1 ? " volume" : " volumes"));
         }
         return code;

@@ -6,6 +6,7 @@ import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.GroupedOptions;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.wait.WaitOptions;
@@ -28,11 +29,13 @@ import picocli.CommandLine.Parameters;
             "  stackctl rollback --to 42 -m 'checkout is slow' demo",
             "",
             "Services, their images, and their secrets and configs are rolled back together, as a new revision.",
-            "Data in volumes stays as it is. A deploy that is only waiting for its rollout gives up its lock at once.",
+            "Data in volumes stays as it is, so a database migration is not undone.",
+            "The history keeps the release that was rolled back, and repeating a completed rollback restores that "
+                    + "release; to go further back, use --to.",
             "Exit codes: 0 converged; 4 failed; 5 timed out; 6 tasks cannot be placed; 7 stack locked or "
                     + "rollback superseded; 130 interrupted."
         })
-public final class RollbackCommand implements Callable<Integer>, ProjectCommand {
+public final class RollbackCommand implements Callable<Integer>, ProjectCommand, GroupedOptions {
     private final CommandContext context;
 
     @Parameters(paramLabel = "STACK", description = "Name of the stack")

@@ -17,7 +17,7 @@ import java.util.Set;
 /** Removes stacks, prints the removed objects, and waits until their tasks have stopped. */
 record StackRemoval(CommandContext context, List<String> stacks, LockOption lockOption, WaitOptions waitOptions) {
     /** The order in which Docker prints removed objects. */
-    private static final List<String> KINDS = List.of("service", "secret", "config", "network");
+    static final List<String> KINDS = List.of("service", "secret", "config", "network");
 
     /** {@code withVolumes} are the stacks whose volumes are deleted next, so that something of them was found. */
     ExitCode run(ClusterClient client, Set<String> withVolumes) throws Exception {
@@ -33,7 +33,7 @@ record StackRemoval(CommandContext context, List<String> stacks, LockOption lock
         }
         // A stack that was not found may still have tasks from an interrupted removal.
         return new RemovalWait(context, client, waitOptions)
-                .withNotFound(removed.getNotFoundList())
+                .after(removed)
                 .run(stacks.stream().distinct().toList(), new Revision(removed.getRevision()));
     }
 

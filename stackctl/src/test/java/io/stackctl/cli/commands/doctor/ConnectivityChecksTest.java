@@ -70,9 +70,10 @@ class ConnectivityChecksTest {
     void aClosedPortIsReportedForTheHostThatHasIt() {
         assertThat(found(path -> touches(path, "m2") ? lost(path, path.from().equals("id-m2")) : path))
                 .containsExactly(Finding.fail(
-                        "packets between containers",
-                        "packets from m1, m3 to UDP port 4789 of m2 do not arrive",
-                        "open the port on m2 to 192.0.2.1, 192.0.2.3, in both the host's and the provider's firewall"));
+                                "packets between containers",
+                                "packets from m1, m3 to UDP port 4789 of m2 do not arrive",
+                                "open the port on m2 to 192.0.2.1, 192.0.2.3, in both the host's and the provider's firewall")
+                        .withUnreachable("m2"));
         assertThat(found(path -> touches(path, "m3") ? lost(path, path.to().equals("id-m3")) : path))
                 .singleElement()
                 .extracting(Finding::text)
@@ -158,8 +159,9 @@ class ConnectivityChecksTest {
                                 false)
                         : path))
                 .containsExactly(Finding.fail(
-                        "daemon of m1",
-                        "192.0.2.1:2377 does not respond, as seen from m2, m3",
-                        "open that TCP port on m1 to the other nodes"));
+                                "daemon of m1",
+                                "192.0.2.1:2377 does not respond, as seen from m2, m3",
+                                "open that TCP port on m1 to the other nodes")
+                        .withUnreachable("m1"));
     }
 }
