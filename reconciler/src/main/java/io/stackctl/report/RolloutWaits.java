@@ -44,6 +44,12 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                                 || Place.all(service.tasks()).stream().anyMatch(RolloutWaits::isDeferred)));
     }
 
+    /** Whether the service's rollout is within the delay between two replicas. */
+    public boolean isInDelay(ServiceState service) {
+        return service.service().progress() instanceof Progress.Rolling rolling
+                && delayEnd(service, rolling).isPresent();
+    }
+
     private static boolean isDeferred(Place place) {
         Task task = place.newest();
         if (!task.alive() || !task.occupiesSlot()) {
@@ -107,7 +113,7 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
 
     private String startWait(ServiceState service, Progress.Rolling rolling, Place place) {
         Task task = place.newest();
-        String reason = TaskDescriptions.waitReason(task, service, status.nodes(), status.at());
+        String reason = TaskDescriptions.progressReason(task, service, status.nodes(), status.at());
         boolean awaitsHealth = task.status().activity().isProcessStarted() && TaskDescriptions.hasHealthcheck(service);
         String state = label(task)
                 + (awaitsHealth

@@ -114,6 +114,17 @@ public final class TaskDescriptions {
                 .orElse("");
     }
 
+    /**
+     * Like {@link #waitReason}, but with a failing health check's output, and from the first second, because a long wait
+     * brings no newer status.
+     */
+    public static String progressReason(Task task, ServiceState service, List<Node> nodes, Instant now) {
+        return HealthCheckOutput.describe(task)
+                .or(() -> Optional.of(waitReason(task, service, nodes, now)).filter(reason -> !reason.isEmpty()))
+                .or(() -> TaskWaits.knownReason(task, service.tasks(), now).map(TaskDescriptions::oneLine))
+                .orElse("");
+    }
+
     /** Returns why a task cannot start. The stored reason has the ID of a lease holder's node, which is shown by name. */
     public static String blockedReason(Task task, List<Node> nodes) {
         if (task.waitReason().orElse(null)

@@ -26,17 +26,32 @@ public final class TaskWaits {
 
     /** {@code serviceTasks} are the tasks of the same service. */
     public static Optional<String> reason(Task task, List<Task> serviceTasks, Instant now) {
-        if (!task.occupiesSlot()
-                || task.node().isEmpty()
-                || task.phase().compareTo(Phase.RUNNING) >= 0
-                || now.isBefore(task.createdAt().plus(MIN_REPORTED_WAIT))
-                || now.isBefore(task.notBefore())) {
+        if (!isOnItsWay(task, now) || now.isBefore(task.createdAt().plus(MIN_REPORTED_WAIT))) {
+            return Optional.empty();
+        }
+        return knownReason(task, serviceTasks, now).or(() -> presumedReason(task, now));
+    }
+
+    private static boolean isOnItsWay(Task task, Instant now) {
+        return task.occupiesSlot()
+                && task.node().isPresent()
+                && task.phase().compareTo(Phase.RUNNING) < 0
+                && !now.isBefore(task.notBefore());
+    }
+
+    private static boolean awaitsPermission(Task task) {
+        return task.phase() == Phase.READY && task.desired() == Desired.READY;
+    }
+
+    /** Returns a reason that the state shows, however short the wait has been. */
+    public static Optional<String> knownReason(Task task, List<Task> serviceTasks, Instant now) {
+        if (!isOnItsWay(task, now)) {
             return Optional.empty();
         }
         if (task.status().activity().isWaiting()) {
             return Optional.of(task.status().message());
         }
-        if (task.phase() == Phase.READY && task.desired() == Desired.READY) {
+        if (awaitsPermission(task)) {
             return serviceTasks.stream()
                     .filter(other -> other.slot().equals(task.slot()) && other.alive() && !other.occupiesSlot())
                     .findFirst()
@@ -44,7 +59,11 @@ public final class TaskWaits {
                             + old.status().error().map(error -> ": " + error).orElse(""))
                     .or(() -> heldBack(task, serviceTasks));
         }
-        if (now.isBefore(task.status().at().plus(MIN_REPORTED_WAIT))) {
+        return Optional.empty();
+    }
+
+    private static Optional<String> presumedReason(Task task, Instant now) {
+        if (awaitsPermission(task) || now.isBefore(task.status().at().plus(MIN_REPORTED_WAIT))) {
             return Optional.empty();
         }
         return Optional.of(

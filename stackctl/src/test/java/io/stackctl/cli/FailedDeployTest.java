@@ -177,7 +177,7 @@ class FailedDeployTest {
         assertThat(CommandRun.of(cluster, "services", "--format", "{{.Replicas}}", "demo")
                         .out())
                 .isEqualTo("3/3\n");
-        assertThat(deploy("tty").err()).contains(" web  3/3 failed (0 updated)\n");
+        assertThat(deploy("tty").err()).contains(" web  3/3 failed (0 of 3 updated)\n");
         assertThat(deploy("json").err())
                 .contains("\"done\":2,\"wanted\":3,", "\"replicas\":\"3/3\"", "\"state\":\"paused\"");
     }

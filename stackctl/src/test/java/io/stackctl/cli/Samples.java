@@ -19,6 +19,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.spec.Command;
@@ -260,6 +261,7 @@ public final class Samples {
 
     /** Builds a task. Defaults: desired state running, version 1, created by the deploy at revision 100. */
     public static final class TaskBuilder {
+        private TaskActivity activity = TaskActivity.untyped("");
         private final Slot slot;
         private Phase phase;
         private Desired desired = Desired.RUNNING;
@@ -301,6 +303,11 @@ public final class Samples {
 
         public TaskBuilder error(String why) {
             error = Optional.of(why);
+            return this;
+        }
+
+        public TaskBuilder failedCheck(String output) {
+            activity = TaskActivity.PROCESS_STARTED.withFailedCheck(Optional.of(output));
             return this;
         }
 
@@ -354,6 +361,7 @@ public final class Samples {
                     node,
                     desired,
                     new Status(phase, at, "", error, exitCode, Optional.of("container"), runningSince, List.of())
+                            .withPhase(phase, at, activity)
                             .warning(warnings),
                     serving,
                     new Birth(new Revision(born), 0),

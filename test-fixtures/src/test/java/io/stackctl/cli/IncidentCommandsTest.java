@@ -2,6 +2,7 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Phase;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.node.agent.ProcessCluster;
@@ -46,6 +47,34 @@ class IncidentCommandsTest {
     @AfterEach
     void stop() {
         cluster.close();
+    }
+
+    @Test
+    void anUpdateAndItsRollbackShowTheImagesAndTheCount() throws IOException {
+        assertThat(run(0, deploy("app:2", ""))).containsSubsequence("image app:1 -> app:2", "1 of 1 updated");
+        assertThat(run(0, "rollback shop")).containsSubsequence("image app:2 -> app:1", "1 of 1 rolled back");
+    }
+
+    @Test
+    void theOutputOfAFailingCheckReachesTheClientsWhileTheTaskStarts() throws Exception {
+        var pipeline = inBackground(deploy("app:2", HANGS));
+        String task = Await.value(
+                "the new task has started",
+                LIMIT,
+                () -> cluster.state()
+                        .tasks()
+                        .values()
+                        .filter(it -> it.phase() == Phase.STARTING
+                                && it.status().activity().isProcessStarted())
+                        .map(it -> it.id().value())
+                        .filter(id -> cluster.engine().starts(id) > 0)
+                        .findFirst());
+
+        cluster.engine().failCheck(task, "curl: not found");
+
+        awaitStatus("health check fails: curl: not found");
+        run(0, "abort shop");
+        assertThat(pipeline.get().err()).contains("health check fails: curl: not found");
     }
 
     @ParameterizedTest

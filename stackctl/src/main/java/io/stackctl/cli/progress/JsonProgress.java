@@ -15,7 +15,7 @@ import java.util.SequencedMap;
 final class JsonProgress implements ProgressPrinter {
     private final PrintStream err;
     private final String stack;
-    private Optional<StackView> last = Optional.empty();
+    private Optional<Value> last = Optional.empty();
 
     JsonProgress(PrintStream err, String stack) {
         this.err = err;
@@ -25,17 +25,16 @@ final class JsonProgress implements ProgressPrinter {
     @Override
     public void show(StackView view, List<ProgressEvent> events, Instant now, Optional<Duration> timeLeft) {
         events.stream()
-                .filter(event -> event.failedTask().isEmpty())
+                .filter(event -> event.failedTask().isEmpty() && !event.text().isEmpty())
                 .forEach(event -> event(event.service(), event.text(), now));
-        if (!last.equals(Optional.of(view))) {
+        Value services = new Value.Items(
+                view.services().stream().map(JsonProgress::service).toList());
+        if (!last.equals(Optional.of(services))) {
             var fields = commonFields(now, "state");
-            fields.put(
-                    "services",
-                    new Value.Items(
-                            view.services().stream().map(JsonProgress::service).toList()));
+            fields.put("services", services);
             print(fields);
         }
-        last = Optional.of(view);
+        last = Optional.of(services);
     }
 
     private static Value service(ServiceView service) {

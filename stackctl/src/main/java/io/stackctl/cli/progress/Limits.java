@@ -6,8 +6,14 @@ import java.time.Duration;
 public final class Limits {
     private Limits() {}
 
-    /** The longest interval at which plain output reports what it is waiting for. */
+    /** How long plain output is silent before it reports what it is waiting for. */
     static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(30);
+
+    /** The longest interval between unchanged reports. Some CI systems end a job after ten silent minutes. */
+    static final Duration MAX_HEARTBEAT_INTERVAL = Duration.ofMinutes(5);
+
+    /** The live view continues long lines only up to this height, so that it fits a terminal of 24 rows. */
+    static final int MAX_WRAPPED_VIEW_LINES = 22;
 
     /** The redraw interval of the live view. */
     static final Duration FRAME_INTERVAL = Duration.ofMillis(120);

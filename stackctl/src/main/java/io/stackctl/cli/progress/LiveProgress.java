@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
- * Draws one line per service on a terminal and redraws it in place. Lines are truncated to the terminal's width so that
+ * Draws the services on a terminal and redraws them in place. Lines are truncated to the terminal's width so that
  * they do not wrap.
  */
 final class LiveProgress implements ProgressPrinter {
@@ -72,8 +72,11 @@ final class LiveProgress implements ProgressPrinter {
     }
 
     private void draw(Optional<Duration> timeLeft) {
-        view.ifPresent(current ->
-                area.draw(render(current.lines(timeLeft), FRAMES[frame]), render(current.finalLines(), UNFINISHED)));
+        // A character in the last column makes some terminals wrap.
+        int usable = width.getAsInt() < 2 ? Integer.MAX_VALUE : width.getAsInt() - 1;
+        view.ifPresent(current -> area.draw(
+                render(current.lines(timeLeft, usable), FRAMES[frame]),
+                render(current.finalLines(usable), UNFINISHED)));
     }
 
     private List<String> render(List<String> all, String spinner) {

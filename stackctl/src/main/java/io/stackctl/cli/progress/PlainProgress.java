@@ -6,13 +6,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 
-/** Prints timestamped lines for logs: each event, and every 30 seconds what the command is still waiting for. */
+/** Prints timestamped lines for logs: each event, and at growing intervals what the command is still waiting for. */
 final class PlainProgress implements ProgressPrinter {
     private static final int SUBJECT_WIDTH = 14;
 
@@ -26,6 +27,7 @@ final class PlainProgress implements ProgressPrinter {
     private Optional<StackView> last = Optional.empty();
     private Optional<Instant> lastChange = Optional.empty();
     private Optional<Instant> lastPrinted = Optional.empty();
+    private Duration heartbeatInterval = Limits.HEARTBEAT_INTERVAL;
 
     PlainProgress(PrintStream err, String stack, TimeZone zone) {
         this.err = err;
@@ -45,20 +47,21 @@ final class PlainProgress implements ProgressPrinter {
                     now));
             lastPrinted = Optional.of(now);
         }
-        if (!last.equals(Optional.of(view))) {
+        if (!last.map(StackView::waitingFor).equals(Optional.of(view.waitingFor()))) {
+            heartbeatInterval = Limits.HEARTBEAT_INTERVAL;
             lastChange = Optional.of(now);
         }
         last = Optional.of(view);
         events.stream()
                 .filter(event -> event.failedTask().isEmpty())
-                .forEach(event -> print(event.service(), List.of(event.textWithoutReason()), now));
+                .forEach(event -> print(event.service(), List.of(event.plainText()), now));
     }
 
     @Override
     public void tick(Instant now, Optional<Duration> timeLeft) {
         Instant since = lastPrinted.orElse(now);
         lastPrinted = Optional.of(since);
-        if (Duration.between(since, now).compareTo(Limits.HEARTBEAT_INTERVAL) < 0) {
+        if (Duration.between(since, now).compareTo(heartbeatInterval) < 0) {
             return;
         }
         String waiting = last.map(StackView::waitingFor).orElse("");
@@ -68,6 +71,7 @@ final class PlainProgress implements ProgressPrinter {
                                 Duration.ofSeconds(Duration.between(then, now).toSeconds())) + " since last change)")
                 .orElse("");
         print("", List.of("still waiting" + (waiting.isEmpty() ? "" : ": " + waiting) + idleSuffix), now);
+        heartbeatInterval = Collections.min(List.of(heartbeatInterval.multipliedBy(2), Limits.MAX_HEARTBEAT_INTERVAL));
     }
 
     @Override

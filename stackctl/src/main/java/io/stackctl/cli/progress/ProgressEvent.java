@@ -8,10 +8,11 @@ import java.util.Optional;
  * Something that happened between two status updates of a stack. Each event is printed on its own line.
  *
  * @param service the service's short name; empty if the event concerns the whole stack
- * @param textWithoutReason the text without the failure reason, if the command's final message will report that reason
+ * @param text the text for scripts, which stays as it was released; empty if the event is only for people
+ * @param plainText the text for people, without a failure reason that the command's final message will report
  * @param failedTask the task that failed, if the event is a failure
  */
-public record ProgressEvent(String service, String text, String textWithoutReason, Optional<Task> failedTask) {
+public record ProgressEvent(String service, String text, String plainText, Optional<Task> failedTask) {
     /** Returns the service's name, or {@code fallback} if the event concerns the whole stack. */
     String subject(String fallback) {
         return service.isEmpty() ? fallback : service;
@@ -19,6 +20,14 @@ public record ProgressEvent(String service, String text, String textWithoutReaso
 
     static ProgressEvent of(String service, String text) {
         return new ProgressEvent(service, text, text, Optional.empty());
+    }
+
+    static ProgressEvent of(String service, String text, String plainText) {
+        return new ProgressEvent(service, text, plainText, Optional.empty());
+    }
+
+    static ProgressEvent forPeople(String service, String plainText) {
+        return of(service, "", plainText);
     }
 
     /** An event about a rollout that has failed. */

@@ -9,6 +9,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.report.Expectation;
+import io.stackctl.report.HealthCheckOutput;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.report.TaskDescriptions;
@@ -25,9 +26,11 @@ public final class ProgressEvents {
     private final Optional<StackStatus> before;
     private final StackStatus after;
     private final Expectation expected;
+    private final boolean withCounts;
     private final List<ProgressEvent> collected = new ArrayList<>();
 
-    private ProgressEvents(Optional<StackStatus> before, StackStatus after, Expectation expected) {
+    private ProgressEvents(Optional<StackStatus> before, StackStatus after, Expectation expected, boolean withCounts) {
+        this.withCounts = withCounts;
         this.before = before;
         this.after = after;
         this.expected = expected;
@@ -40,23 +43,62 @@ public final class ProgressEvents {
      *     created
      */
     public static List<ProgressEvent> between(Optional<StackStatus> before, StackStatus after, Expectation expected) {
-        var events = new ProgressEvents(before, after, expected);
+        return new ProgressEvents(before, after, expected, true).collect();
+    }
+
+    /** For output that counts the tasks in Docker's words. */
+    static List<ProgressEvent> withoutCounts(Optional<StackStatus> before, StackStatus after, Expectation expected) {
+        return new ProgressEvents(before, after, expected, false).collect();
+    }
+
+    private List<ProgressEvent> collect() {
         after.services().stream()
                 .sorted(Comparator.comparing(ServiceState::shortName))
-                .forEach(events::addServiceEvents);
-        return List.copyOf(events.collected);
+                .forEach(this::addServiceEvents);
+        return List.copyOf(collected);
     }
 
     private void addServiceEvents(ServiceState service) {
         Optional<ServiceState> earlier = before.flatMap(status -> status.services().stream()
                 .filter(other -> other.service().id().equals(service.service().id()))
                 .findFirst());
+        if (before.isEmpty()) {
+            addChangeEvent(service);
+        }
         Map<TaskId, Task> earlierTasks = new TreeMap<>();
         earlier.ifPresent(state -> state.tasks().forEach(task -> earlierTasks.put(task.id(), task)));
         service.tasks().stream()
                 .sorted(Comparator.comparing(Task::slot).thenComparing(Task::creationOrder))
                 .forEach(task -> addTaskEvent(service, Optional.ofNullable(earlierTasks.get(task.id())), task));
         addRolloutEvent(service, earlier.map(state -> state.service().progress()));
+        earlier.filter(state ->
+                        !PlannedChanges.describe(state, expected).equals(PlannedChanges.describe(service, expected)))
+                .ifPresent(_ -> addChangeEvent(service));
+        if (withCounts) {
+            addCountEvent(service, earlier);
+        }
+    }
+
+    private void addChangeEvent(ServiceState service) {
+        String change = PlannedChanges.describe(service, expected);
+        if (!change.isEmpty()) {
+            collected.add(ProgressEvent.forPeople(service.shortName(), change));
+        }
+    }
+
+    private void addCountEvent(ServiceState service, Optional<ServiceState> earlier) {
+        var step = PlannedChanges.step(service, expected);
+        Optional<RolloutCount> previous = earlier.flatMap(state -> RolloutCount.of(before.orElseThrow(), state, step));
+        // The last replica and the end of the rollout may arrive in one status.
+        RolloutCount.of(after, service, step)
+                .or(() -> previous.map(count -> RolloutCount.of(
+                        after,
+                        service,
+                        service.service().progress() instanceof Progress.RolledBack
+                                ? Progress.Direction.BACK
+                                : count.direction())))
+                .filter(count -> count.reached() > 0 && !previous.equals(Optional.of(count)))
+                .ifPresent(count -> collected.add(ProgressEvent.forPeople(service.shortName(), count.text())));
     }
 
     private void addTaskEvent(ServiceState service, Optional<Task> earlier, Task task) {
@@ -73,13 +115,15 @@ public final class ProgressEvents {
         } else if (isServing(task) && !earlier.map(ProgressEvents::isServing).orElse(false)) {
             String from = earlier.map(previous -> TaskDescriptions.state(previous, service) + " -> ")
                     .orElse("");
-            collected.add(ProgressEvent.of(
-                    name,
-                    label(task, after.nodes()) + "  " + from + TaskDescriptions.servingLabel(service)
-                            + elapsedSuffix(task)
-                            + TaskDescriptions.problem(task)
-                                    .map(problem -> ", but " + problem)
-                                    .orElse("")));
+            String to = TaskDescriptions.servingLabel(service)
+                    + elapsedSuffix(task)
+                    + TaskDescriptions.problem(task)
+                            .map(problem -> ", but " + problem)
+                            .orElse("");
+            String label = label(task, after.nodes()) + "  ";
+            // Which step of a start the previous status happened to show means nothing to a reader.
+            collected.add(
+                    ProgressEvent.of(name, label + from + to, label + (from.isEmpty() ? "" : "starting -> ") + to));
         } else if (task.phase() == Phase.COMPLETE && earlier.map(Task::alive).orElse(true)) {
             collected.add(ProgressEvent.of(name, label(task, after.nodes()) + "  completed" + elapsedSuffix(task)));
         } else if (task.stopFailure().isPresent()
@@ -91,6 +135,12 @@ public final class ProgressEvents {
         } else if (isNewlyBlocked(earlier, task)) {
             String reason = TaskDescriptions.blockedReason(task, after.nodes());
             collected.add(ProgressEvent.of(name, label(task, after.nodes()) + "  pending: " + reason));
+        } else if (task.occupiesSlot() && task.alive()) {
+            HealthCheckOutput.describe(task)
+                    .filter(text ->
+                            !earlier.flatMap(HealthCheckOutput::describe).equals(Optional.of(text)))
+                    .ifPresent(text ->
+                            collected.add(ProgressEvent.forPeople(name, label(task, after.nodes()) + "  " + text)));
         }
     }
 

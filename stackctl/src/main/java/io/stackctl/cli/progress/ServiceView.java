@@ -5,10 +5,13 @@ package io.stackctl.cli.progress;
  *
  * @param done how many of the {@code desired} slots have converged
  * @param replicaCount the replica count as in {@code stackctl services}, or the completed tasks once all have completed
- * @param progress how far an update, a scale-down or a job has come, such as {@code 1 updated}; empty otherwise
+ * @param progress how far an update, a scale-down or a job has come, such as {@code 1 of 3 updated}; empty otherwise
  * @param state the state in one or two words
- * @param detail what is missing, or what changed
- * @param finalDetail the detail without a restart countdown, for a frame that stays on the screen
+ * @param detail what is missing, or what changed, in the words that JSON and JUnit reports have
+ * @param change what the plan changes in the service; may be empty
+ * @param note what the service waits for, or how it finished; may be empty
+ * @param lastingNote the note without a countdown, for output that is not redrawn
+ * @param monitored whether all tasks are up, but the rollout has not ended
  */
 public record ServiceView(
         String name,
@@ -19,7 +22,10 @@ public record ServiceView(
         String progress,
         String state,
         String detail,
-        String finalDetail) {
+        String change,
+        String note,
+        String lastingNote,
+        boolean monitored) {
     /** The state of a paused rollout in JSON. People read "failed" if a failure paused it. */
     static final String PAUSED = "paused";
 
@@ -42,17 +48,22 @@ public record ServiceView(
         }
     }
 
-    /** Returns the count and the state, such as {@code 3/3 updating (1 updated)}. */
+    /** Returns the count and the state, such as {@code 3/3 updating (1 of 3 updated)}. */
     String summary() {
         String word = mark == Mark.FAILED && state.equals(PAUSED) ? "failed" : state;
         return mark == Mark.UNCHANGED ? word : replicaCount + " " + word + progressSuffix();
     }
 
     /**
-     * Describes what the service is still waiting for, such as {@code web 3/3 (1 updated), task 2 on node-b: starting}.
+     * Describes what the service is still waiting for, such as {@code web 3/3 (1 of 3 updated), task 2 on node-b: starting}.
      */
     String waitingFor() {
-        return name + " " + replicaCount + progressSuffix() + (detail.isEmpty() ? "" : ", " + detail);
+        String reason = monitored ? "monitoring the new tasks" : lastingNote;
+        return name + " " + replicaCount + progressSuffix() + (reason.isEmpty() ? "" : ", " + reason);
+    }
+
+    boolean isAwaited() {
+        return monitored || (mark != Mark.DONE && mark != Mark.UNCHANGED);
     }
 
     private String progressSuffix() {

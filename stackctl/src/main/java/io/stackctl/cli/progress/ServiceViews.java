@@ -7,10 +7,11 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
-import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.report.Expectation;
 import io.stackctl.report.HeldUpdates;
 import io.stackctl.report.Replicas;
+import io.stackctl.report.RolloutWaits;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.SlotView;
 import io.stackctl.report.StackStatus;
@@ -26,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Builds the {@link ServiceView} of a service. */
 final class ServiceViews {
@@ -34,14 +36,16 @@ final class ServiceViews {
     private final StackStatus status;
     private final ServiceState service;
     private final Optional<PlanStep> step;
+    private final String plannedChange;
     private final List<SlotView> slots;
     private final int done;
     private final int desired;
 
-    private ServiceViews(StackStatus status, ServiceState service, Optional<PlanStep> step) {
+    private ServiceViews(StackStatus status, ServiceState service, Expectation expected) {
         this.status = status;
         this.service = service;
-        this.step = step;
+        this.step = PlannedChanges.step(service, expected);
+        this.plannedChange = PlannedChanges.describe(service, expected);
         var serviceSlots = SlotView.slots(status, service);
         this.slots = SlotView.of(status, service, serviceSlots);
         int omittedEmptySlots = serviceSlots.wanted()
@@ -51,12 +55,8 @@ final class ServiceViews {
         this.done = (int) slots.stream().filter(this::isDone).count();
     }
 
-    static ServiceView of(StackStatus status, ServiceState service, List<PlanStep> steps) {
-        var step = steps.stream()
-                .filter(candidate -> candidate.subject().kind() == ObjectKind.SERVICE
-                        && candidate.subject().name().equals(service.name()))
-                .findFirst();
-        return new ServiceViews(status, service, step).view();
+    static ServiceView of(StackStatus status, ServiceState service, Expectation expected) {
+        return new ServiceViews(status, service, expected).view();
     }
 
     /** During a rolling update, a slot that still runs an older task is not done. */
@@ -115,7 +115,7 @@ final class ServiceViews {
             case Progress.Rolling rolling
             when rolling.direction() == Progress.Direction.BACK ->
                 rolling.why()
-                        .map(why -> line(Mark.MOVING, "rolling back", TaskDescriptions.oneLine(why)))
+                        .map(why -> pendingLine(Mark.MOVING, "rolling back", TaskDescriptions.oneLine(why)))
                         .orElseGet(() -> pendingLine(Mark.MOVING, "rolling back"));
             case Progress.Rolling _, Progress.Settled _ -> done == desired ? convergedView() : unconvergedView();
         };
@@ -154,20 +154,30 @@ final class ServiceViews {
 
     /** A rollback is not a failure if it was requested or happened before this deploy. */
     private ServiceView rolledBack(Progress.RolledBack rollback) {
-        return status.phase() == StackPhase.SETTLED && done == desired
-                ? convergedView()
-                : line(Mark.FAILED, "rolled back", TaskDescriptions.oneLine(rollback.why()));
+        boolean untouched =
+                step.filter(PlanStep.Keep.class::isInstance).isPresent() && status.phase() == StackPhase.ROLLING;
+        boolean harmless = status.phase() == StackPhase.SETTLED || !rollback.failed() || untouched;
+        if (harmless && done == desired) {
+            return convergedView();
+        }
+        return rollback.failed()
+                ? line(Mark.FAILED, "rolled back", TaskDescriptions.oneLine(rollback.why()))
+                : unconvergedView();
     }
 
     private ServiceView pendingLine(Mark mark, String state) {
-        return line(mark, state, pendingSlotStatus(this::waitReason), pendingSlotStatus(this::finalWaitReason));
+        return pendingLine(mark, state, pendingSlotStatus());
+    }
+
+    private ServiceView pendingLine(Mark mark, String state, String detail) {
+        return line(mark, state, detail, pendingNote(this::progressReason), pendingNote(this::lastingReason));
     }
 
     private ServiceView line(Mark mark, String state, String detail) {
-        return line(mark, state, detail, detail);
+        return line(mark, state, detail, detail, detail);
     }
 
-    private ServiceView line(Mark mark, String state, String detail, String finalDetail) {
+    private ServiceView line(Mark mark, String state, String detail, String note, String lastingNote) {
         var replicas = Replicas.of(service, status.nodes());
         boolean completed = state.equals(COMPLETED);
         var count = completed ? done + "/" + desired : replicas.ratio();
@@ -180,7 +190,10 @@ final class ServiceViews {
                 completed ? "" : progressText(mark, replicas),
                 state,
                 detail,
-                finalDetail);
+                plannedChange,
+                note,
+                lastingNote,
+                mark == Mark.DONE && service.service().progress() instanceof Progress.Rolling);
     }
 
     private String progressText(Mark mark, Replicas replicas) {
@@ -195,28 +208,10 @@ final class ServiceViews {
         if (mark == Mark.DONE && replicas.running() > replicas.desired()) {
             return (replicas.running() - replicas.desired()) + " stopping";
         }
-        return replacesTasks() && replicas.outdated() > 0 ? replicas.updated() + " updated" : "";
-    }
-
-    /**
-     * Whether an update is replacing the service's tasks. False for scaling, which is also a rollout but keeps the
-     * existing tasks.
-     */
-    private boolean replacesTasks() {
-        return switch (service.service().progress()) {
-            case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.FORWARD && plannedToReplace();
-            case Progress.Paused paused -> paused.direction() == Progress.Direction.FORWARD && plannedToReplace();
-            case Progress.Settled _, Progress.RolledBack _ -> false;
-        };
-    }
-
-    /**
-     * Whether the plan replaces the tasks. Also true without a plan, because such commands ({@code promote}, for
-     * example) continue an update.
-     */
-    private boolean plannedToReplace() {
-        return !(step.orElse(null) instanceof PlanStep.Change change)
-                || change.effect() instanceof Effect.TasksReplaced;
+        return RolloutCount.of(status, service, step)
+                .filter(_ -> mark != Mark.DONE)
+                .map(RolloutCount::text)
+                .orElse("");
     }
 
     private ServiceView convergedView() {
@@ -235,10 +230,14 @@ final class ServiceViews {
                 && slots.stream()
                         .flatMap(slot -> slot.task().stream())
                         .allMatch(task -> task.phase() == Phase.COMPLETE || task.awaitsNextRun(status.at()));
+        Optional<String> remark = problem().or(this::nextRun);
+        String note = remark.orElseGet(() -> String.join("   ", orderAndDuration()));
         return line(
                 Mark.DONE,
                 completed ? COMPLETED : TaskDescriptions.servingLabel(service),
-                problem().or(this::nextRun).orElseGet(this::changes));
+                remark.orElseGet(this::changes),
+                note,
+                note);
     }
 
     private Optional<String> nextRun() {
@@ -291,22 +290,37 @@ final class ServiceViews {
     }
 
     /** Describes the first slot that is not done. */
-    private String pendingSlotStatus(Function<Task, String> waitReason) {
+    private String pendingSlotStatus() {
         return slots.stream()
                 .filter(slot -> !isDone(slot))
                 .findFirst()
-                .map(slot -> slotStatus(slot, waitReason))
+                .map(slot -> slotStatus(slot, this::waitReason))
                 .orElse("");
+    }
+
+    /** Describes the slot that holds the rollout up, which need not be the first that is not done. */
+    private String pendingNote(Function<Task, String> waitReason) {
+        return slots.stream()
+                .filter(slot -> slot.stage() != SlotView.Stage.DONE)
+                .findFirst()
+                .map(slot -> slotStatus(slot, waitReason))
+                .orElseGet(() -> new RolloutWaits(status, Optional.empty()).isInDelay(service)
+                        ? "waiting for the delay before the next replica"
+                        : pendingSlotStatus());
     }
 
     private String waitReason(Task task) {
         return TaskDescriptions.waitReason(task, service, status.nodes(), status.at());
     }
 
-    private String finalWaitReason(Task task) {
+    private String progressReason(Task task) {
+        return TaskDescriptions.progressReason(task, service, status.nodes(), status.at());
+    }
+
+    private String lastingReason(Task task) {
         return TaskDescriptions.awaitsRestart(task, status.at())
                 ? "waiting for restart " + task.attempts().total()
-                : waitReason(task);
+                : progressReason(task);
     }
 
     private String slotStatus(SlotView slot, Function<Task, String> waitReason) {
@@ -329,24 +343,29 @@ final class ServiceViews {
 
     /** Describes what the deploy changed in this service and how long that took. */
     private String changes() {
+        Optional<String> image = step.orElse(null) instanceof PlanStep.Change change
+                ? change.fields().stream()
+                        .filter(field ->
+                                field.path().equals("image") || field.path().endsWith(".image"))
+                        .findFirst()
+                        .map(ServiceViews::imageChange)
+                : Optional.empty();
+        return String.join(
+                "   ",
+                Stream.concat(image.stream(), orderAndDuration().stream()).toList());
+    }
+
+    private List<String> orderAndDuration() {
         var parts = new ArrayList<String>();
-        if (step.isPresent() && step.get() instanceof PlanStep.Change(var _, var fields, var effect)) {
-            fields.stream()
-                    .filter(change ->
-                            change.path().equals("image") || change.path().endsWith(".image"))
-                    .findFirst()
-                    .map(ServiceViews::imageChange)
-                    .ifPresent(parts::add);
-            if (effect instanceof Effect.TasksReplaced) {
-                parts.add(
-                        switch (service.spec().update().order()) {
-                            case START_FIRST -> "start-first";
-                            case STOP_FIRST -> "stop-first";
-                        });
-            }
+        if (step.orElse(null) instanceof PlanStep.Change change && change.effect() instanceof Effect.TasksReplaced) {
+            parts.add(
+                    switch (service.spec().update().order()) {
+                        case START_FIRST -> "start-first";
+                        case STOP_FIRST -> "stop-first";
+                    });
         }
         elapsed().map(Durations::brief).ifPresent(parts::add);
-        return String.join("   ", parts);
+        return parts;
     }
 
     private static String imageChange(FieldChange change) {

@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A snapshot of all services of a stack, as plain values that printers render. */
 public record StackView(String name, String revisions, List<ServiceView> services) {
     private static final String GAP = "   ";
+    private static final String INDENT = "     ";
 
     public StackView {
         services = List.copyOf(services);
@@ -24,7 +26,7 @@ public record StackView(String name, String revisions, List<ServiceView> service
     public static StackView of(StackStatus status, Expectation expected) {
         var services = status.services().stream()
                 .sorted(NaturalOrder.by(ServiceState::shortName))
-                .map(service -> ServiceViews.of(status, service, expected.steps()))
+                .map(service -> ServiceViews.of(status, service, expected))
                 .toList();
         return new StackView(status.name(), revisions(expected), services);
     }
@@ -45,22 +47,27 @@ public record StackView(String name, String revisions, List<ServiceView> service
         return String.join(
                 "; ",
                 services.stream()
-                        .filter(service -> service.mark() != Mark.DONE && service.mark() != Mark.UNCHANGED)
+                        .filter(ServiceView::isAwaited)
                         .map(ServiceView::waitingFor)
                         .toList());
     }
 
     /** Renders the view as a header followed by one line per service. */
     public List<String> lines(Optional<Duration> timeLeft) {
-        return render(timeLeft, ServiceView::detail);
+        return lines(timeLeft, Integer.MAX_VALUE);
+    }
+
+    /** Continues a service below its line if that is longer than {@code width}, unless the view would get too tall. */
+    List<String> lines(Optional<Duration> timeLeft, int width) {
+        return render(timeLeft, ServiceView::note, width);
     }
 
     /** Renders the frame that stays on the screen. */
-    List<String> finalLines() {
-        return render(Optional.empty(), ServiceView::finalDetail);
+    List<String> finalLines(int width) {
+        return render(Optional.empty(), ServiceView::lastingNote, width);
     }
 
-    private List<String> render(Optional<Duration> timeLeft, Function<ServiceView, String> detailOf) {
+    private List<String> render(Optional<Duration> timeLeft, Function<ServiceView, String> noteOf, int width) {
         int nameWidth = services.stream()
                 .mapToInt(service -> service.name().length())
                 .max()
@@ -76,14 +83,41 @@ public record StackView(String name, String revisions, List<ServiceView> service
                 + (revisions.isEmpty() ? "" : "  " + revisions)
                 + timeLeft.map(left -> GAP + timeoutLabel + Durations.brief(left))
                         .orElse("")));
+        int spareLines = Limits.MAX_WRAPPED_VIEW_LINES - 1 - services.size();
         for (ServiceView service : services) {
+            String start = " " + service.mark().symbol() + " " + padded(service.name(), nameWidth) + "  "
+                    + padded(service.summary(), stateWidth);
             // The cause of a failure is printed below the view, where it is not truncated.
-            var detail = service.mark() == Mark.FAILED ? "" : detailOf.apply(service);
-            String line = " " + service.mark().symbol() + " " + padded(service.name(), nameWidth) + "  "
-                    + padded(service.summary(), stateWidth) + GAP + detail;
-            lines.add(line.stripTrailing());
+            List<String> parts = Stream.of(service.change(), service.mark() == Mark.FAILED ? "" : noteOf.apply(service))
+                    .filter(part -> !part.isEmpty())
+                    .toList();
+            List<String> wrapped = layOut(start, parts, width);
+            if (wrapped.size() - 1 <= spareLines) {
+                spareLines -= wrapped.size() - 1;
+                lines.addAll(wrapped);
+            } else {
+                lines.addAll(layOut(start, parts.reversed(), Integer.MAX_VALUE));
+            }
         }
         return lines;
+    }
+
+    /** Appends each part to the last line if it fits there, and otherwise starts a new line with it. */
+    private static List<String> layOut(String start, List<String> parts, int width) {
+        var lines = new ArrayList<>(List.of(start));
+        for (String part : parts) {
+            if (lines.getLast().length() + GAP.length() + part.length() <= width) {
+                lines.add(lines.removeLast() + GAP + part);
+                continue;
+            }
+            int room = width - INDENT.length();
+            int space = part.length() > room ? part.lastIndexOf(' ', room) : -1;
+            if (space > 0) {
+                lines.add(INDENT + part.substring(0, space));
+            }
+            lines.add(INDENT + part.substring(space + 1));
+        }
+        return lines.stream().map(String::stripTrailing).toList();
     }
 
     private static String padded(String text, int width) {

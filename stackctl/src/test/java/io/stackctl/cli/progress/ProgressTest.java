@@ -34,6 +34,7 @@ import java.util.TimeZone;
 import org.junit.jupiter.api.Test;
 
 class ProgressTest {
+    private static final String IMAGES = "image hub.example/web:v1.4.1 -> hub.example/web:v1.4.2";
     private static final Expectation EXPECTED = new Expectation(
             new Revision(100),
             43,
@@ -106,16 +107,17 @@ class ProgressTest {
         assertThat(StackView.of(STARTING, EXPECTED).lines(Optional.of(Duration.ofSeconds(591))))
                 .containsExactly(
                         "demo  revision 42 -> 43   timeout 9m51s",
-                        " ⏸ api    0/3 waiting    task 1: pending (no suitable node (2 nodes: no memory))",
-                        " ⠹ old    1/2 removing   1 task left",
+                        " ⏸ api    0/3 waiting                     task 1: pending (no suitable node (2 nodes: no memory))",
+                        " ⠹ old    1/2 removing                    1 task left",
                         " · redis  unchanged",
-                        " ⠹ web    1/2 starting   task 2 on node-b: starting (waiting for its container to start and become healthy)");
+                        " ⠹ web    1/2 starting (1 of 2 updated)   " + IMAGES
+                                + "   task 2 on node-b: starting (waiting for its container to start and become healthy)");
     }
 
     @Test
     void aServiceThatIsDoneShowsItsChangesAndHowLongTheyTook() {
         assertThat(StackView.of(LATER, EXPECTED).lines(Optional.empty()))
-                .contains(" ✔ web    2/2 healthy     v1.4.1 -> v1.4.2   start-first   7.1s")
+                .contains(" ✔ web    2/2 healthy     " + IMAGES + "   start-first   7.1s")
                 .contains(" ✔ init   1/1 completed   10s");
     }
 
@@ -153,11 +155,12 @@ class ProgressTest {
     @Test
     void whatHappenedBetweenTwoStatesIsReportedOnceInTheOrderOfServicesAndSlots() {
         assertThat(ProgressEvents.between(Optional.of(STARTING), LATER, EXPECTED))
-                .extracting(event -> event.service() + ": " + event.text())
+                .extracting(event -> event.service() + ": " + event.plainText())
                 .containsExactly(
                         "api: FAILED task 1 node-b: exit 1 after 2.3s",
                         "init: task 1 node-b  completed (10s)",
-                        "web: task 2 node-b  starting -> healthy (7.1s)");
+                        "web: task 2 node-b  starting -> healthy (7.1s)",
+                        "web: 2 of 2 updated");
         assertThat(ProgressEvents.between(Optional.of(LATER), LATER, EXPECTED)).isEmpty();
     }
 
@@ -174,8 +177,8 @@ class ProgressTest {
                         .task(task(2, Phase.FAILED).desired(Desired.SHUTDOWN).error("bang"))
                         .build());
         assertThat(ProgressEvents.between(Optional.empty(), old, EXPECTED))
-                .extracting(ProgressEvent::text)
-                .containsExactly("FAILED task 2 node-b: bang");
+                .extracting(ProgressEvent::plainText)
+                .containsExactly(IMAGES, "FAILED task 2 node-b: bang");
     }
 
     @Test
@@ -186,7 +189,7 @@ class ProgressTest {
                 status(110, StackPhase.ROLLING, service("web").progress(back).build());
         assertThat(ProgressEvents.between(Optional.of(STARTING), status, EXPECTED))
                 .extracting(ProgressEvent::text)
-                .containsExactly("rolling back: 1 of 2 tasks failed");
+                .containsOnlyOnce("rolling back: 1 of 2 tasks failed");
     }
 
     @Test
@@ -203,10 +206,11 @@ class ProgressTest {
                 .containsExactly(
                         "12:00:00 demo           revision 42 -> 43   timeout 10m",
                         "12:00:30 demo           still waiting: api 0/3, task 1: pending (no suitable node (2 nodes: no"
-                                + " memory)); old 1/2, 1 task left; web 1/2, task 2 on node-b: starting (waiting for its container to start and become healthy)"
+                                + " memory)); old 1/2, 1 task left; web 1/2 (1 of 2 updated), task 2 on node-b: starting (waiting for its container to start and become healthy)"
                                 + " (30s since last change)",
                         "12:00:31 demo/init      task 1 node-b  completed (10s)",
                         "12:00:31 demo/web       task 2 node-b  starting -> healthy (7.1s)",
+                        "12:00:31 demo/web       2 of 2 updated",
                         "12:00:31 demo/api       FAILED task 1 node-b: exit 1 after 2.3s",
                         "12:00:31 demo/api         | panic: missing REDIS_URL",
                         "12:00:38 demo           converged in 38.2s");
@@ -220,8 +224,8 @@ class ProgressTest {
         live.end();
         assertThat(bytes.toString(StandardCharsets.UTF_8))
                 .contains(" · redis  unchanged\n")
-                .contains(" ⏸ api    0/3 waiting    tas…\n")
-                .contains("\u001b[5A\r\u001b[J");
+                .contains(" ⏸ api    0/3 waiting\n     task 1: pending (no\n     suitable node (2 nodes:…\n")
+                .contains("\u001b[12A\r\u001b[J");
     }
 
     @Test
