@@ -194,7 +194,7 @@ async function checkOverview() {
   await see('fatal: PAYMENT_URL is not set', card);
   assert.match(await card.locator('.version.new').textContent(), /shop\/api:2\.1\s*0 running/);
   assert.match(await card.locator('.version.old').textContent(), /shop\/api:2\.0\s*3 running/);
-  await see('exit 1', card.locator('.reason'));
+  await see('exited with code 1', card.locator('.reason'));
   await see(/Revision 2, deployed by .+: Add the payment provider/, card);
   await see('shop/api:2.0 -> shop/api:2.1', card);
   await see('deploy-failed', card);

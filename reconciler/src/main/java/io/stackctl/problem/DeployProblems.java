@@ -6,15 +6,16 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RevisionOrigin;
-import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.release.Release;
 import io.stackctl.release.run.RunTemplates;
-import io.stackctl.report.TaskFailureCause;
+import io.stackctl.report.FailureCause;
+import io.stackctl.report.RecordedFailures;
+import io.stackctl.report.ReleaseFacts;
+import io.stackctl.report.ReleaseReport;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.project.ProjectLifecycle;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -48,11 +49,8 @@ final class DeployProblems {
         StackRevision lastDeploy =
                 RunTemplates.beforeRuns(state, release.stack()).current().orElseThrow();
         // The history may be too short to retain the failed revision, so the rollback stands in for it.
-        if (lastDeploy.origin() instanceof RevisionOrigin.AutomaticRollback(Optional<String> failedTask)) {
-            report(
-                    release,
-                    lastDeploy.number() - 1,
-                    lastDeploy.message() + taskError(release.services().toList(), failedTask));
+        if (lastDeploy.origin() instanceof RevisionOrigin.AutomaticRollback) {
+            reportRollback(release.stack(), lastDeploy);
             return;
         }
         if (revision.result() == StackRevision.Result.SETTLED) {
@@ -61,12 +59,10 @@ final class DeployProblems {
         Optional<Service> culprit = failedService(release);
         String message = "revision " + revision.number() + " failed";
         if (culprit.isPresent()) {
-            report(
-                    release,
-                    revision.number(),
-                    message + ": service " + culprit.get().name() + ": " + describeFailure(culprit.get()));
+            String failure = describeFailure(ReleaseFacts.of(state, release.stack()), culprit.get());
+            report(release.stack(), revision.number(), message + ": " + failure);
         } else if (revision.result() == StackRevision.Result.FAILED) {
-            report(release, revision.number(), message);
+            report(release.stack(), revision.number(), message);
         } else {
             found.addUnresolved(KIND, release.stack().id().value());
         }
@@ -84,8 +80,23 @@ final class DeployProblems {
         return release.services().filter(DeployProblems::isPausedByFailure).findFirst();
     }
 
-    private void report(Release release, long failedRevision, String message) {
-        Stack stack = release.stack();
+    private void reportRollback(Stack stack, StackRevision rollback) {
+        var facts = ReleaseFacts.of(state, stack);
+        long failed = rollback.number() - 1;
+        String notes = RollbackMessage.decode(rollback.message()).notes();
+        String outcome = switch (rollback.result()) {
+            case ROLLING -> " failed and is being rolled back";
+            case PAUSED, FAILED -> " failed, and its rollback has stopped";
+            case SETTLED, SUPERSEDED -> " failed and was rolled back";
+        };
+        String failure = new RecordedFailures(facts)
+                .undoneBy(stack, rollback)
+                .map(cause -> ": " + describe(facts, cause))
+                .orElse("");
+        report(stack, failed, "revision " + failed + outcome + failure + (notes.isEmpty() ? "" : "; " + notes));
+    }
+
+    private void report(Stack stack, long failedRevision, String message) {
         var remedy = Remedy.of("correct the cause, and deploy a new revision");
         found.add(new Problem(
                         KIND, stack.id().value(), Problem.Severity.WARNING, stack.name(), stack.name(), message, remedy)
@@ -115,7 +126,7 @@ final class DeployProblems {
                             Problem.Severity.WARNING,
                             service.name(),
                             OwningStack.of(state, service),
-                            describeFailure(service),
+                            describeFailure(ReleaseFacts.of(state, service), service),
                             Remedy.of("correct the cause, and update the service again"))
                     .withOccurrence(service.updatedAt().toEpochMilli()));
             return;
@@ -155,29 +166,22 @@ final class DeployProblems {
         };
     }
 
-    private String describeFailure(Service service) {
-        RolloutCause cause = switch (service.progress()) {
-            case Progress.Paused paused -> paused.cause();
-            case Progress.Rolling rolling -> rolling.cause().orElseThrow();
-            case Progress.RolledBack rolledBack -> rolledBack.cause();
-            case Progress.Settled _ ->
-                throw new IllegalArgumentException("service " + service.name() + " has not failed");
-        };
-        return cause.text() + taskError(List.of(service), cause.failedTask());
+    private static String describeFailure(ReleaseFacts facts, Service service) {
+        return facts.status().services().stream()
+                .filter(listed -> listed.service().id().equals(service.id()))
+                .findFirst()
+                .flatMap(new RecordedFailures(facts)::ofService)
+                .map(cause -> describe(facts, cause))
+                .orElse("service " + service.name());
     }
 
-    /** The task's error in parentheses, or nothing if none of the services retains it as a failed task. */
-    private String taskError(List<Service> services, Optional<String> taskId) {
-        if (taskId.isEmpty()) {
-            return "";
-        }
-        for (Service service : services) {
-            for (Task task : state.tasks().of(service.id())) {
-                if (task.id().value().equals(taskId.get()) && task.phase().failure()) {
-                    return " (" + TaskFailureCause.withoutProbeOutput(task) + ")";
-                }
-            }
-        }
-        return "";
+    /** The cause, and what its service serves now. A health check's output is left out, because it may be secret. */
+    private static String describe(ReleaseFacts facts, FailureCause cause) {
+        return cause.summary()
+                + ReleaseReport.of(facts).serving().stream()
+                        .filter(replicas -> cause.service().equals(Optional.of(replicas.service())))
+                        .findFirst()
+                        .map(replicas -> (replicas.isDown() ? "; " : "; serving: ") + replicas.text())
+                        .orElse("");
     }
 }

@@ -120,6 +120,90 @@ class StatusCommandTest {
         assertOutcome(0, "converged");
     }
 
+    private String onTerminal(String line) {
+        return ProcessRun.onTerminal(cluster, Map.of("COLUMNS", "200", "NO_COLOR", "1"), line.split(" ", -1))
+                .out();
+    }
+
+    /** Deploys {@code app:2} start-first over {@code app:1}, and lets one of its tasks exit with code 3. */
+    private void crashUpdate(String action, int code) throws Exception {
+        String file = """
+                services:
+                  web:
+                    image: %s
+                    deploy:
+                      replicas: 2
+                      update_config: {order: start-first, monitor: %s}
+                      rollback_config: {monitor: 1ms}
+                      restart_policy: {condition: none}
+                  worker:
+                    image: %1$s
+                    deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}
+                """;
+        Path path = Files.writeString(directory.resolve("stack.yml"), file.formatted("app:1", "1ms"));
+        run(0, "deploy --resolve-image never -c " + path + " shop");
+        List<String> old = runningTasks();
+        Files.writeString(path, file.formatted("app:2", "1m"));
+        run(0, "deploy -d --resolve-image never -m faster --on-failure " + action + " -c " + path + " shop");
+        String task = Await.value("a new task of web runs", LIMIT, () -> {
+            var state = cluster.state();
+            return state.tasks()
+                    .values()
+                    .filter(each -> each.phase() == Phase.RUNNING
+                            && state.spec(each.spec()).name().equals("shop_web"))
+                    .map(each -> each.id().value())
+                    .filter(id -> !old.contains(id))
+                    .findFirst();
+        });
+        cluster.engine().exit(task, 3);
+        run(code, "status --wait --timeout 30s shop");
+    }
+
+    @Test
+    void aPausedUpdateNamesTheVersionThatServes() throws Exception {
+        crashUpdate("pause", 4);
+
+        assertThat(run(4, "status shop").out()).containsPattern("Serving: +web .* on app:1 \\(revision 1\\)");
+        assertThat(onTerminal("status shop"))
+                .containsPattern("Cause: +web.\\d \\(app:2\\) exited with code 3")
+                .containsOnlyOnce("exited with code 3")
+                .contains("stackctl logs --tail 20 shop_web")
+                .containsOnlyOnce("stackctl rollback shop");
+        assertThat(onTerminal("history shop")).containsPattern("2 +paused .*\n.*faster\n +Cause: +web.* code 3");
+    }
+
+    @Test
+    void anUpdateThatIsPausedIsNotCalledStartingOnATerminal() throws Exception {
+        deploy("app:1", "shop");
+        deploy("app:2", "-d shop", "", "healthcheck: {test: 'false', start_period: 1h}");
+        Await.until(
+                "a new task awaits its health check",
+                LIMIT,
+                () -> cluster.state().tasks().values().anyMatch(task -> task.phase() == Phase.STARTING));
+        run(0, "service pause shop_web");
+
+        assertThat(onTerminal("status shop")).containsPattern("shop_web +\\d/2 +paused");
+        assertThat(run(5, "status shop").out()).containsPattern("shop_web +\\d/2 +starting");
+    }
+
+    @Test
+    void aRollbackIsExplainedOnceAndOnTheRevisionThatFailed() throws Exception {
+        crashUpdate("rollback", 3);
+
+        assertThat(onTerminal("status shop"))
+                .containsOnlyOnce("exited with code 3")
+                .contains("rolled back: another service failed in revision 2", "web 2 of 2, on app:1 (revision 1)")
+                .doesNotContain("rolled back to", "early termination");
+        assertThat(run(3, "status -o json shop").out()).contains("rolled back: rolled back to revision 1");
+        String history = onTerminal("history shop");
+        assertThat(history)
+                .containsPattern("3 +settled .* automatic rollback, restores 1\n +Changes: ")
+                .containsPattern("2 +failed .*\n.*faster\n +Cause: +web.\\d \\(app:2\\) exited with code 3")
+                .contains("~ service worker: image app:1 -> app:2\n");
+        assertThat(history.lines()).allMatch(line -> line.length() <= 100);
+        assertThat(run(0, "history shop").out()).contains("revision 2 failed: service web: update rolled back due to");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "x-pre-deploy: migrate"})
     void deployingTheRevertedFileResolvesARollback(String serviceKey) throws Exception {

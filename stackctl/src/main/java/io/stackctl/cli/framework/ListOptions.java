@@ -23,9 +23,12 @@ public final class ListOptions {
      * format.
      */
     public Listing listing(Layout layout, String row) throws CommandException {
-        var requested = format.output();
-        boolean isDefault = requested.equals(new Output.Table(Optional.empty())) && !quiet.quiet;
-        return new Listing(layout, isDefault ? new Output.Template(row) : requested, quiet.quiet);
+        return new Listing(layout, isDefault() ? new Output.Template(row) : format.output(), quiet.quiet);
+    }
+
+    /** Whether the options leave the output as it is by default. */
+    public boolean isDefault() throws CommandException {
+        return format.output().equals(new Output.Table(Optional.empty())) && !quiet.quiet;
     }
 
     /** Whether the user asked for {@code --quiet} without a template. */

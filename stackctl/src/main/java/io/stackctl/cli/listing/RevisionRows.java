@@ -6,7 +6,6 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.report.ServiceState;
 import io.stackctl.template.Value;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -66,7 +65,7 @@ public final class RevisionRows {
                                         .map(RevisionRows::shortCommit)
                                         .orElse(""))
                         .put("GitRevision", revision.gitRevision().orElse(""))
-                        .put("Result", result(stack, revision, services) + drift(stack, revision, services))
+                        .put("Result", result(stack, revision, services))
                         .put("Message", revision.message())
                         .row())
                 .toList();
@@ -90,33 +89,35 @@ public final class RevisionRows {
     }
 
     private static String result(Stack stack, StackRevision revision, List<ServiceState> services) {
+        List<String> changed = changedSince(stack, revision, services);
+        return state(stack, revision, services)
+                + revision.restores()
+                        .map(number -> " (restores " + number + ")")
+                        .orElse("")
+                + (changed.isEmpty() ? "" : ", changed since: " + String.join(", ", changed));
+    }
+
+    /** The revision's result in one word. */
+    public static String state(Stack stack, StackRevision revision, List<ServiceState> services) {
         boolean canary = stack.current().equals(Optional.of(revision))
                 && services.stream()
                         .anyMatch(service -> service.service().canary().isPresent());
-        return (canary ? "canary" : revision.result().name().toLowerCase(Locale.ROOT))
-                + revision.restores()
-                        .map(number -> " (restores " + number + ")")
-                        .orElse("");
+        return canary ? "canary" : revision.result().name().toLowerCase(Locale.ROOT);
     }
 
-    private static String drift(Stack stack, StackRevision revision, List<ServiceState> services) {
-        if (!stack.current().equals(Optional.of(revision))) {
-            return "";
+    /** The services that no longer match the revision, if it is the current one and is not rolling out. */
+    public static List<String> changedSince(Stack stack, StackRevision revision, List<ServiceState> services) {
+        if (!stack.current().equals(Optional.of(revision)) || revision.result() == StackRevision.Result.ROLLING) {
+            return List.of();
         }
-        var changed = new ArrayList<String>();
-        revision.services().forEach((name, key) -> {
-            boolean matchesRevision = services.stream()
-                    .anyMatch(service -> service.service().spec().equals(key));
-            if (!matchesRevision) {
-                changed.add(name);
-            }
-        });
-        return changed.isEmpty() || revision.result() == StackRevision.Result.ROLLING
-                ? ""
-                : ", changed since: " + String.join(", ", changed);
+        return revision.services().entrySet().stream()
+                .filter(entry -> services.stream()
+                        .noneMatch(service -> service.service().spec().equals(entry.getValue())))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
-    private static String shortCommit(String commit) {
+    public static String shortCommit(String commit) {
         return commit.length() <= SHORT_COMMIT_LENGTH ? commit : commit.substring(0, SHORT_COMMIT_LENGTH);
     }
 }

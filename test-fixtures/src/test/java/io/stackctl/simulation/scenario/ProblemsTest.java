@@ -76,7 +76,10 @@ class ProblemsTest {
         world.leader.change();
         world.settle(Duration.ofMinutes(1));
         assertThat(sent("deploy-failed")).containsExactly("firing a");
-        assertThat(lastMessage()).startsWith("revision 2 failed: service web: ").endsWith("rolled back to revision 1");
+        assertThat(lastMessage())
+                .startsWith("revision 2 failed and ")
+                .contains("rolled back: ", "; serving: web ", "on good:1 (revision 1)")
+                .doesNotContain("early termination");
 
         steps.deploy("web broken:3");
         assertThat(sent("deploy-failed")).containsExactly("firing a", "firing a");
@@ -140,14 +143,14 @@ class ProblemsTest {
     void aFailedDeployIsReportedWithoutHealthCheckOutput() {
         steps.deploy("unhealthy good:1");
         steps.begin("unhealthy good:2");
-        String start = "revision 2 failed: service a_unhealthy: 1 task failed to start: ";
+        String start = "revision 2 failed: unhealthy: 1 task failed to start: ";
         for (String output : List.of("password=hunter2", "a\nhunter2: dockerexec: unhealthy container")) {
             assertThat(problemsAfter(new TaskError.Unhealthy(output))).containsExactly(start + "unhealthy");
             assertThat(problemsAfter(new TaskError.StoppedUnhealthy(1, output)))
                     .containsExactly(start + "task: non-zero exit (1): unhealthy");
         }
         assertThat(problemsAfter(new TaskError.Other("pull unhealthy: denied")))
-                .containsExactly(start + "pull unhealthy: denied");
+                .containsExactly(start + "pull unhealthy: denied; serving: unhealthy 2 of 2, on good:1 (revision 1)");
     }
 
     /** The problem messages if the only service's rollout ends with a task that has this error. */

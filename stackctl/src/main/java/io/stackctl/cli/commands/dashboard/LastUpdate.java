@@ -43,8 +43,10 @@ final class LastUpdate {
                         .before()
                         .ifPresent(before -> fields.put(
                                 "changes",
-                                Value.of(RevisionChanges.fields(
-                                        before, update.get().after()))));
+                                Value.of(RevisionChanges.edits(
+                                        service.stackName().orElse(""),
+                                        before,
+                                        update.get().after()))));
             }
         }
         return fields.value();

@@ -6,6 +6,7 @@ import io.stackctl.cli.listing.ServiceRows;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -15,13 +16,17 @@ import io.stackctl.inspect.Fields;
 import io.stackctl.release.Release;
 import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.report.RecordedFailures;
+import io.stackctl.report.ReleaseFacts;
 import io.stackctl.report.Replicas;
 import io.stackctl.report.ServiceHealth;
 import io.stackctl.report.ServiceState;
+import io.stackctl.report.StackStatus;
 import io.stackctl.report.TaskDescriptions;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.template.Value;
+import io.stackctl.view.StackPhase;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +59,6 @@ final class ServiceFields {
                 .forEach(row ->
                         row.fields().forEach((name, value) -> fields.put(name.toLowerCase(Locale.ROOT), value)));
         var replicas = Replicas.of(service, nodes, task -> !tasks.isOutdated(service, task));
-        var rollout = rollout(service.service().progress());
         service.spec()
                 .schedule()
                 .ifPresent(schedule -> fields.object(
@@ -76,8 +80,7 @@ final class ServiceFields {
                 .put("reverting", Value.of(isRollingBack(service.service().progress())))
                 .put("undo", Value.of(rollbackScope(service.service(), stack)))
                 .put("onlyRestarted", Value.of(tasks.wasOnlyRestarted(service)))
-                .put("rollout", Value.of(rollout.state()))
-                .put("why", Value.of(rollout.reason()))
+                .put("rollout", Value.of(rollout(service.service().progress())))
                 .put(
                         "published",
                         JsonValues.list(service.service().ports().stream().map(ServiceFields::port)))
@@ -97,7 +100,7 @@ final class ServiceFields {
                 .put("level", JsonValues.lowerCase(health.level()))
                 .put("state", Value.of(health.state().text()))
                 .put("code", Value.of(health.state().name()))
-                .put("reason", Value.of(health.reason()));
+                .put("reason", Value.of(reason(service, health)));
         if (hasUnschedulableTask(service, health)) {
             fields.put("unschedulable", Value.of(true));
         }
@@ -117,6 +120,23 @@ final class ServiceFields {
                                         Value.of(task.status().container().isPresent()))
                                 .put("probe", Value.of(TaskDescriptions.healthcheckOutput(task)))));
         return fields;
+    }
+
+    private String reason(ServiceState service, ServiceHealth health) {
+        if (!RecordedFailures.explains(health)) {
+            return health.reason();
+        }
+        var status = new StackStatus(
+                Revision.ZERO,
+                service.name(),
+                StackPhase.of(service.service()),
+                0,
+                List.of(service),
+                nodes,
+                now,
+                Optional.empty());
+        return new RecordedFailures(ReleaseFacts.of(status, Optional.empty(), tasks.specs(service)))
+                .reason(service, health);
     }
 
     private List<String> oldImages(ServiceState service) {
@@ -170,18 +190,13 @@ final class ServiceFields {
                 .put("address", Value.of(port.hostAddress().orElse("")));
     }
 
-    private record Rollout(String state, String reason) {}
-
-    private static Rollout rollout(Progress progress) {
+    private static String rollout(Progress progress) {
         return switch (progress) {
-            case Progress.Settled _ -> new Rollout("", "");
+            case Progress.Settled _ -> "";
             case Progress.Rolling rolling ->
-                new Rollout(
-                        rolling.direction() == Progress.Direction.FORWARD ? "updating" : "rolling back",
-                        rolling.why().orElse(""));
-            case Progress.Paused paused -> new Rollout("paused", paused.why());
-            case Progress.RolledBack rolledBack ->
-                rolledBack.failed() ? new Rollout("rolled back", rolledBack.why()) : new Rollout("", "");
+                rolling.direction() == Progress.Direction.FORWARD ? "updating" : "rolling back";
+            case Progress.Paused _ -> "paused";
+            case Progress.RolledBack rolledBack -> rolledBack.failed() ? "rolled back" : "";
         };
     }
 }

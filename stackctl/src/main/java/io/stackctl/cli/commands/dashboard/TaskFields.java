@@ -8,11 +8,13 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.inspect.Fields;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.TaskDescriptions;
 import io.stackctl.rollout.RestartRules;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +22,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Describes tasks for the dashboard page. */
@@ -43,6 +47,15 @@ final class TaskFields {
         this.response = response;
         this.now = now;
         response.nodes().forEach(node -> nodes.put(node.id(), node));
+    }
+
+    /** The specs that the service's tasks run. */
+    SortedMap<SpecKey, ServiceSpec> specs(ServiceState service) {
+        var specs = new TreeMap<SpecKey, ServiceSpec>();
+        for (Task task : service.tasks()) {
+            Optional.ofNullable(response.specs().get(task.spec())).ifPresent(spec -> specs.put(task.spec(), spec));
+        }
+        return specs;
     }
 
     /** The running and pending tasks. A task that is not serving yet also shows why its predecessor failed. */

@@ -1,5 +1,8 @@
 package io.stackctl.cli.commands.stack;
 
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.commands.stack.RevisionChanges.Style;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -7,7 +10,10 @@ import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.ListOptions;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.StackNames;
+import io.stackctl.cli.framework.TerminalWidth;
 import io.stackctl.cli.listing.RevisionRows;
+import io.stackctl.cluster.Stack;
+import io.stackctl.template.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,11 +71,26 @@ public final class HistoryCommand implements Callable<Integer>, ProjectCommand {
             if (found.isEmpty()) {
                 throw CommandException.error("nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
             }
-            var services = client.services(Optional.of(stack), List.of()).services();
-            var changed = changes ? RevisionChanges.of(client, found.get()) : Map.<Long, List<String>>of();
-            context.print(listing.print(
-                    RevisionRows.of(found.get(), services, context.clock().instant(), changed)));
+            context.print(
+                    list.isDefault() && context.terminal().outIsTerminal()
+                            ? screen(client, found.get())
+                            : listing.print(rows(client, found.get())));
         }
         return ExitCode.SUCCESS.number();
+    }
+
+    private String screen(ClusterClient client, Stack found) throws ClusterException, InterruptedException {
+        var tasks = client.tasks(Optional.of(stack), List.of());
+        var report = StackReport.of(found, tasks, List.of(), context.clock().instant());
+        var changed = RevisionChanges.of(client, found, changes ? Style.EDITS : Style.SUMMARY);
+        return new HistoryScreen(report, changed, !changes, TerminalWidth.ofOutput(context)).text();
+    }
+
+    private List<Value.Struct> rows(ClusterClient client, Stack found)
+            throws CommandException, ClusterException, InterruptedException {
+        var services = client.services(Optional.of(stack), List.of()).services();
+        Map<Long, List<String>> changed =
+                changes ? RevisionChanges.of(client, found, list.isDefault() ? Style.EDITS : Style.FIELDS) : Map.of();
+        return RevisionRows.of(found, services, context.clock().instant(), changed);
     }
 }

@@ -10,6 +10,8 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
+import io.stackctl.report.ReleaseFacts;
+import io.stackctl.report.ReleaseReport;
 import io.stackctl.report.ServiceHealth;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
@@ -21,9 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** How a stack is doing at one moment. It is built from listings, because a watch needs a leader. */
-record StackReport(LatestDeploy deploy, StackStatus status, List<Problem> problems) {
+record StackReport(LatestDeploy deploy, ReleaseFacts facts, List<Problem> problems) {
     /** The most urgent state comes first. Scripts read the names. */
     enum State {
         QUARANTINED(ExitCode.FAILED),
@@ -70,10 +73,18 @@ record StackReport(LatestDeploy deploy, StackStatus status, List<Problem> proble
                 services,
                 listed.nodes(),
                 now,
-                StackPhase.rollbackReason(stack));
+                StackPhase.rollbackReason(stack),
+                stack.current().flatMap(revision -> revision.origin().failedTask()));
+        var deploy = new LatestDeploy(stack, services);
         return new StackReport(
-                new LatestDeploy(stack, services),
-                status,
+                deploy,
+                new ReleaseFacts(
+                        status,
+                        deploy.expectation(Revision.ZERO),
+                        ReleaseFacts.Scope.STACK,
+                        Optional.of(stack),
+                        new TreeMap<>(listed.specs()),
+                        List.of()),
                 problems.stream().filter(problem -> affects(problem, status)).toList());
     }
 
@@ -89,11 +100,19 @@ record StackReport(LatestDeploy deploy, StackStatus status, List<Problem> proble
         };
     }
 
+    StackStatus status() {
+        return facts.status();
+    }
+
+    ReleaseReport release() {
+        return ReleaseReport.of(facts);
+    }
+
     State state() {
-        if (!ServiceState.quarantines(status.services()).isEmpty()) {
+        if (!ServiceState.quarantines(status().services()).isEmpty()) {
             return State.QUARANTINED;
         }
-        if (status.phase() == StackPhase.ROLLING) {
+        if (status().phase() == StackPhase.ROLLING) {
             return State.CONVERGING;
         }
         State rollout = rolloutState();
@@ -107,8 +126,8 @@ record StackReport(LatestDeploy deploy, StackStatus status, List<Problem> proble
     }
 
     private State rolloutState() {
-        boolean paused = status.phase() == StackPhase.PAUSED;
-        return switch (Verdict.of(status, deploy.expectation(Revision.ZERO))) {
+        boolean paused = status().phase() == StackPhase.PAUSED;
+        return switch (release().outcome()) {
             case Verdict.Converged _ -> State.CONVERGED;
             case Verdict.Canary _ -> State.CANARY;
             case Verdict.InProgress _, Verdict.Removed _ -> paused ? State.PAUSED : State.CONVERGING;
@@ -121,17 +140,17 @@ record StackReport(LatestDeploy deploy, StackStatus status, List<Problem> proble
 
     /** The services, without the jobs of pre-deploy commands. */
     List<ServiceState> services() {
-        return status.services().stream()
+        return status().services().stream()
                 .filter(service -> !service.service().preDeploy())
                 .toList();
     }
 
     ServiceVerdict verdict(ServiceState service) {
-        return service.verdict(status.nodes(), status.at());
+        return service.verdict(status().nodes(), status().at());
     }
 
     ServiceHealth health(ServiceState service) {
-        return ServiceHealth.of(service, status.nodes(), status.at());
+        return ServiceHealth.of(service, status().nodes(), status().at());
     }
 
     private boolean isStopped() {
@@ -141,7 +160,7 @@ record StackReport(LatestDeploy deploy, StackStatus status, List<Problem> proble
 
     private boolean isDegraded() {
         var outages = List.of(ProblemKind.CRASH_LOOP, ProblemKind.SERVICE_DOWN, ProblemKind.SERVICE_DEGRADED);
-        return Verdict.brokenService(status, deploy.expectation(Revision.ZERO)).isPresent()
+        return Verdict.brokenService(status(), facts.expected()).isPresent()
                 || problems.stream().map(Problem::kind).anyMatch(outages::contains);
     }
 }

@@ -81,11 +81,15 @@ final class StatusOutput {
     }
 
     static String detail(StackReport report, ServiceState service) {
+        return detail(report, service, report.health(service).reason());
+    }
+
+    static String detail(StackReport report, ServiceState service, String reason) {
         ServiceHealth health = report.health(service);
         String updated = health.state() == ServiceHealth.State.UPDATING
                 ? " (" + Replicas.of(service, report.status().nodes()).updated() + " updated)"
                 : "";
-        return health.state().text() + updated + (health.reason().isEmpty() ? "" : ": " + health.reason());
+        return health.state().text() + updated + (reason.isEmpty() ? "" : ": " + reason);
     }
 
     private static Value problemRow(Problem problem) {

@@ -8,18 +8,22 @@ import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.Output;
 import io.stackctl.cli.output.WordWrap;
 import io.stackctl.cli.wait.AwaitedStack;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.report.FailureCause;
 import io.stackctl.report.HeldUpdates;
-import io.stackctl.report.NextStep;
+import io.stackctl.report.RecordedFailures;
 import io.stackctl.report.RecoveryHints;
-import io.stackctl.report.RolloutWaits;
+import io.stackctl.report.ReleaseReport;
 import io.stackctl.report.ServiceHealth;
 import io.stackctl.report.ServiceState;
+import io.stackctl.report.ServingReplicas;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.template.TerminalText;
 import io.stackctl.template.Value;
@@ -30,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Formats one stack's report for people.
@@ -38,6 +43,7 @@ import java.util.stream.Collectors;
  * @param width the terminal's columns; empty if lines must not be wrapped
  */
 record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt width, boolean color) {
+    private static final String LABEL = "%-10s";
     private static final Layout SERVICES = Layout.of(
             "{{.Name}}\t{{.Replicas}}\t{{.Verdict}}\t{{.Image}}",
             "",
@@ -57,16 +63,51 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
         locks.stream().findFirst().ifPresent(holder -> text.append(line("", holder.toString())));
         locks.stream().skip(1).forEach(claim -> text.append(line("", RollbackText.queued(claim))));
         text.append('\n').append(table());
-        text.append(paragraph(
-                new RolloutWaits(report.status(), report.deploy().stack().current()).lines()));
+        ReleaseReport release = report.release();
+        text.append(summary(release)).append(paragraph(release.waits()));
         for (Problem problem : report.problems()) {
-            String message = problem.message().isEmpty() ? "" : ": " + problem.message();
+            boolean omitted = problem.message().isEmpty() || repeatsCause(problem, release);
+            String message = omitted ? "" : ": " + problem.message();
             text.append('\n').append(line("", problem.kind().label() + " " + problem.subject() + message));
             if (!problem.remedy().text().isEmpty()) {
                 text.append(line("  fix: ", problem.remedy().text()));
             }
         }
-        return text.append(paragraph(nextSteps())).toString();
+        return text.append(paragraph(nextSteps(release))).toString();
+    }
+
+    /** When all is well, the table already says what serves. */
+    private String summary(ReleaseReport release) {
+        if (report.state() == StackReport.State.CONVERGED) {
+            return "";
+        }
+        var text = new StringBuilder();
+        release.cause().ifPresent(cause -> text.append(failure("Cause:", cause)));
+        release.rollbackFailure().ifPresent(cause -> text.append(failure("Rollback:", cause)));
+        String label = "Serving:";
+        for (ServingReplicas replicas : release.serving()) {
+            text.append(line(LABEL.formatted(label), replicas.text()));
+            label = "";
+        }
+        return text.isEmpty() ? "" : "\n" + text;
+    }
+
+    private String failure(String label, FailureCause cause) {
+        return line(LABEL.formatted(label), cause.summary())
+                + cause.checkOutput().stream()
+                        .map(output -> line(LABEL.formatted("") + "| ", output))
+                        .collect(Collectors.joining());
+    }
+
+    private boolean repeatsCause(Problem problem, ReleaseReport release) {
+        return problem.kind() == ProblemKind.DEPLOY_FAILED
+                && problem.id().equals(report.deploy().stack().id().value())
+                && release.cause().isPresent();
+    }
+
+    /** Scripts may read the cells of a piped table, so only a terminal gets the plainer wording. */
+    private boolean onTerminal() {
+        return width.isPresent();
     }
 
     private String headline() {
@@ -98,8 +139,9 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
                         .orElse("") + ", "
                 + Cells.lowercaseAgo(revision.at(), report.status().at());
         if (revision.origin() instanceof RevisionOrigin.AutomaticRollback) {
-            // Its message is listed as a problem.
-            return header;
+            // The cause has its own line.
+            String notes = RollbackMessage.decode(revision.message()).notes();
+            return header + (notes.isEmpty() ? "" : ": " + notes);
         }
         String author = RevisionRows.authorAndCaller(revision);
         return header
@@ -117,19 +159,38 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
         String cell = "%-" + (rows.stream().mapToInt(String::length).max().orElse(0) + 3) + "s";
         var text = new StringBuilder(cell.formatted(rows.getFirst()) + "DETAIL\n");
         for (int index = 0; index < services.size(); index++) {
-            text.append(line(cell.formatted(rows.get(index + 1)), StatusOutput.detail(report, services.get(index))));
+            text.append(line(cell.formatted(rows.get(index + 1)), detail(services.get(index))));
         }
         return text.toString();
     }
 
-    private Value.Struct row(ServiceState service) {
+    private String detail(ServiceState service) {
+        if (!onTerminal()) {
+            return StatusOutput.detail(report, service);
+        }
+        String reason = new RecordedFailures(report.facts()).reason(service, report.health(service));
+        boolean shownAsCause =
+                report.release().cause().map(FailureCause::summary).equals(Optional.of(reason));
+        return StatusOutput.detail(report, service, shownAsCause ? "" : reason);
+    }
+
+    private String verdict(ServiceState service) {
         ServiceVerdict verdict = report.verdict(service);
+        if (onTerminal()
+                && verdict instanceof ServiceVerdict.Starting
+                && service.service().progress() instanceof Progress.Paused) {
+            return "paused";
+        }
         boolean recovering = verdict instanceof ServiceVerdict.Up
                 && report.health(service).state() == ServiceHealth.State.RESTARTING;
+        return recovering ? "recovering" : StatusOutput.label(verdict);
+    }
+
+    private Value.Struct row(ServiceState service) {
         return new RowBuilder()
                 .put("Name", service.name())
                 .put("Replicas", StatusOutput.replicas(report, service))
-                .put("Verdict", recovering ? "recovering" : StatusOutput.label(verdict))
+                .put("Verdict", verdict(service))
                 .put(
                         "Image",
                         TerminalText.singleLine(Cells.withoutDigestIfTagged(
@@ -137,21 +198,28 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
                 .row();
     }
 
-    private List<String> nextSteps() {
+    private List<String> nextSteps(ReleaseReport release) {
         Stack stack = report.deploy().stack();
         var steps = new ArrayList<>(HeldUpdates.notes(report.services()));
         switch (report.state()) {
             case CONVERGING -> steps.add("Follow it with: " + new AwaitedStack(stack.name()).followCommand());
             case STOPPED -> steps.add("Start it with: stackctl start " + stack.name());
-            case FAILED, DEGRADED -> steps.add("Show the tasks with: stackctl ps --no-trunc " + stack.name());
+            case FAILED, DEGRADED -> {
+                if (release.next().isEmpty()) {
+                    steps.add("Show the tasks with: stackctl ps --no-trunc " + stack.name());
+                }
+            }
             case CANARY, PAUSED, ROLLED_BACK, QUARANTINED, CONVERGED -> {}
         }
-        steps.addAll(RecoveryHints.ofRollouts(stack, report.services()).stream()
-                .map(NextStep::text)
-                .toList());
-        steps.addAll(RecoveryHints.ofEndedTasks(report.status()).stream()
-                .map(NextStep::text)
-                .toList());
+        // The report advises only after a failure, but someone who asks about an unfinished release may want to end it.
+        Stream.of(
+                        release.next(),
+                        RecoveryHints.ofRollouts(stack, report.services()),
+                        RecoveryHints.ofEndedTasks(report.status()))
+                .flatMap(List::stream)
+                .distinct()
+                .forEach(step ->
+                        steps.add(step.purpose().isEmpty() ? "Find out more with: " + step.command() : step.text()));
         if (report.status().phase() == StackPhase.SETTLED
                 && stack.settledBefore().isPresent()
                 && stack.revisions().getLast().restores().isEmpty()) {

@@ -69,7 +69,7 @@ class DashboardViewsTest {
         assertThat(update.path("changes").toString()).contains("shop/api:2.0 -> shop/api:2.1");
         var task = api.at("/health/task/id").asString();
         assertThat(api.at("/health/reason").asString())
-                .contains("on fake: exit 1")
+                .contains("(shop/api:2.1) exited with code 1 on fake")
                 .doesNotContain(task);
         assertThat(get("excerpt?of=" + task).path("lines").toString()).contains("fatal: PAYMENT_URL is not set");
         assertThat(get("task?service=shop_api&of=" + task).path("image").asString())
