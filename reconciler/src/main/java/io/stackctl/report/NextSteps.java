@@ -1,6 +1,7 @@
 package io.stackctl.report;
 
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,15 @@ final class NextSteps {
             steps.addAll(undoing(facts));
             steps.addAll(RecoveryHints.ofEndedTasks(facts.status()));
         }
+        return steps;
+    }
+
+    static List<NextStep> afterTimeout(ReleaseFacts facts, Optional<FailureCause> cause) {
+        var steps = new ArrayList<NextStep>();
+        cause.ifPresent(failure -> steps.add(inspection(facts, failure)));
+        steps.add(new NextStep(
+                "Follow it with", facts.scope().followCommand(facts.status().name())));
+        steps.addAll(undoing(facts));
         return steps;
     }
 
@@ -49,6 +59,12 @@ final class NextSteps {
         return task.status().container().isPresent() && task.phase() != Phase.REJECTED;
     }
 
+    private static boolean isRollingBack(StackStatus status) {
+        return status.services().stream()
+                .anyMatch(service -> service.service().progress() instanceof Progress.Rolling rolling
+                        && rolling.direction() == Progress.Direction.BACK);
+    }
+
     private static List<NextStep> undoing(ReleaseFacts facts) {
         return switch (facts.scope()) {
             case STACK ->
@@ -57,7 +73,9 @@ final class NextSteps {
                                 RecoveryHints.ofRollouts(stack, facts.status().services()))
                         .orElse(List.of());
             case SERVICE_UPDATE ->
-                List.of(RecoveryHints.serviceRollback(facts.status().name()));
+                isRollingBack(facts.status())
+                        ? List.of()
+                        : List.of(RecoveryHints.serviceRollback(facts.status().name()));
             case SERVICE -> List.of();
         };
     }

@@ -36,7 +36,12 @@ public record ReleaseFacts(
         /** One service was updated or scaled, so it has a spec to return to. */
         SERVICE_UPDATE,
         /** Any other operation on one service. */
-        SERVICE
+        SERVICE;
+
+        /** The command that follows the rollout of the named stack or service. */
+        public String followCommand(String name) {
+            return this == STACK ? "stackctl status --wait " + name : "stackctl service ps " + name;
+        }
     }
 
     /** A task, and its service as it was at that time. */

@@ -1,6 +1,8 @@
 package io.stackctl.report;
 
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Stack;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -8,42 +10,81 @@ import java.util.Optional;
 /**
  * How a release went.
  *
- * @param cause the first cause of a failure; empty if nothing has failed
- * @param rollbackFailure why the automatic rollback failed as well
+ * @param cause the first cause of a failure; empty if the release has not failed
+ * @param otherCauses the failures of further services
+ * @param rollbackFailure why the automatic rollback failed or was refused
  * @param serving the services that should serve, with those that are down first
  * @param waits what an unfinished release waits for
+ * @param notes what a failure has left behind, such as data in a volume
  * @param next the commands to run next, the safest first
  */
 public record ReleaseReport(
         Verdict outcome,
         Optional<FailureCause> cause,
+        List<FailureCause> otherCauses,
         Optional<FailureCause> rollbackFailure,
         List<ServingReplicas> serving,
         List<String> waits,
+        List<String> notes,
         List<NextStep> next) {
     public ReleaseReport {
+        otherCauses = List.copyOf(otherCauses);
         serving = List.copyOf(serving);
         waits = List.copyOf(waits);
+        notes = List.copyOf(notes);
         next = List.copyOf(next);
     }
 
     public static ReleaseReport of(ReleaseFacts facts) {
-        Verdict outcome = Verdict.of(facts.status(), facts.expected());
-        var causes = new FailureCauses(facts);
-        Optional<FailureCause> cause = causes.first(outcome);
-        return new ReleaseReport(
-                outcome, cause, Optional.empty(), serving(facts), waits(facts), NextSteps.of(facts, outcome, cause));
+        return of(facts, /* timedOut= */ false);
     }
 
-    private static List<ServingReplicas> serving(ReleaseFacts facts) {
+    /** For a command that gives up waiting. A failing task then counts as a cause, although the release may still succeed. */
+    public static ReleaseReport afterTimeout(ReleaseFacts facts) {
+        return of(facts, /* timedOut= */ true);
+    }
+
+    private static ReleaseReport of(ReleaseFacts facts, boolean timedOut) {
+        Verdict outcome = Verdict.of(facts.status(), facts.expected());
+        var causes = new FailureCauses(facts, outcome);
+        List<FailureCause> found = causes.ofRelease();
+        Optional<FailureCause> cause =
+                found.stream().findFirst().or(() -> timedOut ? causes.ofUnfinishedRelease() : Optional.empty());
+        Optional<FailureCause> rollbackFailure = causes.ofRollback();
+        return new ReleaseReport(
+                outcome,
+                cause,
+                found.stream().skip(1).toList(),
+                rollbackFailure,
+                serving(facts, cause.flatMap(FailureCause::service)),
+                outcome instanceof Verdict.InProgress ? waits(facts) : List.of(),
+                cause.map(first -> ReleaseNotes.of(facts, first)).orElse(List.of()),
+                timedOut ? NextSteps.afterTimeout(facts, cause) : NextSteps.of(facts, outcome, cause));
+    }
+
+    private static List<ServingReplicas> serving(ReleaseFacts facts, Optional<String> failedService) {
         return facts.status().services().stream()
                 .flatMap(service -> ServingReplicas.of(service, facts).stream())
                 .sorted(Comparator.comparing((ServingReplicas replicas) -> !replicas.isDown())
-                        .thenComparing(ServingReplicas::isComplete))
+                        .thenComparing(ServingReplicas::isComplete)
+                        .thenComparing(replicas -> !failedService.equals(Optional.of(replicas.service())))
+                        .thenComparing(replicas -> !facts.expected().changes(replicas.service())))
                 .toList();
     }
 
     private static List<String> waits(ReleaseFacts facts) {
-        return new RolloutWaits(facts.status(), facts.history().flatMap(Stack::current)).lines();
+        StackStatus status = facts.status();
+        List<String> rollouts = new RolloutWaits(status, facts.history().flatMap(Stack::current)).lines();
+        var waits = new ArrayList<>(rollouts);
+        for (ServiceState service : status.services()) {
+            boolean explained = !rollouts.isEmpty() && service.service().progress() instanceof Progress.Rolling;
+            if (!explained && !service.verdict(status.nodes(), status.at()).isUpOrIdle()) {
+                ServiceHealth health = ServiceHealth.of(service, status.nodes(), status.at());
+                waits.add(service.name() + ": " + health.state().text()
+                        + (health.reason().isEmpty() ? "" : ": " + health.reason()));
+            }
+        }
+        waits.addAll(HeldUpdates.notes(status.services()));
+        return waits;
     }
 }

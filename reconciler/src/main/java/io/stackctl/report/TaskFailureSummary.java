@@ -4,7 +4,6 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
-import io.stackctl.rollout.SlotHealth;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,10 +25,10 @@ final class TaskFailureSummary {
     }
 
     private static String name(Task task, ServiceState service) {
-        if (service.service().preDeploy()) {
-            return "pre-deploy command " + service.shortName();
-        }
-        return service.shortName() + (task.slot() instanceof Slot.Replica(int number) ? "." + number : "");
+        return task.slot() instanceof Slot.Replica(int number)
+                        && !service.service().preDeploy()
+                ? service.shortName() + "." + number
+                : service.shortName();
     }
 
     private static String event(Task task, ServiceState service, String place, StackStatus status) {
@@ -49,8 +48,11 @@ final class TaskFailureSummary {
             boolean ran = task.status().runningSince().isPresent() || task.phase() == Phase.ORPHANED;
             return (ran ? "ended" : "could not start") + place + detail(TaskDescriptions.cause(task));
         }
-        if (task.alive() && SlotHealth.restarts(task) > 0) {
-            return "failed " + SlotHealth.restarts(task) + " times in a row" + place;
+        if (task.status().activity().failedCheck().isPresent()) {
+            return "has not passed its health check" + place;
+        }
+        if (task.alive() && task.attempts().early() > 0) {
+            return "keeps failing" + place;
         }
         return "was not serving within x-progress-deadline" + place
                 + detail(TaskDescriptions.waitReason(task, service, status.nodes(), status.at()));
@@ -61,9 +63,17 @@ final class TaskFailureSummary {
     }
 
     private static List<String> checkOutput(Task task) {
-        return task.status().typedError().stream()
+        return task
+                .status()
+                .typedError()
                 .filter(error -> error instanceof TaskError.Unhealthy || error instanceof TaskError.StoppedUnhealthy)
-                .flatMap(error -> error.detail().lines())
+                .map(TaskError::detail)
+                .or(() -> task.status()
+                        .activity()
+                        .failedCheck()
+                        .filter(_ -> !task.phase().failure()))
+                .stream()
+                .flatMap(String::lines)
                 .map(TaskDescriptions::oneLine)
                 .filter(line -> !line.isEmpty())
                 .toList();

@@ -13,8 +13,6 @@ import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
-import java.util.stream.Stream;
 
 /** The outcome of a deploy, or {@link InProgress} while it has none. */
 public sealed interface Verdict {
@@ -22,17 +20,17 @@ public sealed interface Verdict {
 
     record Converged() implements Verdict {}
 
-    /** The deploy failed and was undone. {@code failedTasks} has the IDs of the tasks that the reason blames. */
-    record RolledBack(String reason, List<String> failedTasks) implements Verdict {}
+    /** The deploy failed and was undone. */
+    record RolledBack(List<Fault> faults) implements Verdict {}
 
     /** The canary tasks run the new version and are serving; the other tasks wait for promotion. */
     record Canary(String summary) implements Verdict {}
 
-    /** The deploy failed and the stack stays as it is. */
-    record Failed(String reason, List<String> failedTasks) implements Verdict {}
+    /** The deploy failed and the stack stays as it is. Any faults after a {@link Fault.RevisionUndone} are those of the rollback. */
+    record Failed(List<Fault> faults) implements Verdict {}
 
     /** Nothing is left to roll out, but a service does not work. That causes no rollback. */
-    record Degraded(String reason, List<String> failedTasks) implements Verdict {}
+    record Degraded(Fault.Broken fault) implements Verdict {}
 
     /** A newer deploy replaced this deploy. */
     record Superseded(long newerRevision) implements Verdict {}
@@ -76,25 +74,18 @@ public sealed interface Verdict {
                                     : new InProgress())
                     : new InProgress();
         }
-        Failed failure = rolloutFailures(status);
-        if (!isAutomaticRollback(status, expected)) {
-            return failure;
+        var faults = new ArrayList<Fault>();
+        if (isAutomaticRollback(status, expected)) {
+            faults.addAll(rolledBack(status).faults());
         }
-        RolledBack original = rolledBack(status);
-        return new Failed(
-                original.reason() + "; while rolling back: " + failure.reason(),
-                Stream.concat(original.failedTasks().stream(), failure.failedTasks().stream())
-                        .toList());
+        faults.addAll(stoppedRollouts(status));
+        return new Failed(List.copyOf(faults));
     }
 
     private static RolledBack rolledBack(StackStatus status) {
-        if (status.rollbackReason().isPresent()) {
-            return new RolledBack(
-                    TaskDescriptions.oneLine(status.rollbackReason().get()),
-                    status.failedTask().stream().toList());
-        }
-        Failed failure = rolloutFailures(status);
-        return new RolledBack(failure.reason(), failure.failedTasks());
+        return new RolledBack(status.rollbackReason()
+                .map(reason -> List.<Fault>of(new Fault.RevisionUndone(reason, status.failedTask())))
+                .orElseGet(() -> stoppedRollouts(status)));
     }
 
     private static boolean isPruned(ServiceState service, Expectation expected) {
@@ -131,7 +122,7 @@ public sealed interface Verdict {
         }
         for (ServiceState service : status.services()) {
             if (expected.onlyRestarts(service.name()) && hasUnrecoveredSlot(status, service)) {
-                return new Failed("service " + service.shortName() + " did not recover with a new attempt", List.of());
+                return new Failed(List.of(new Fault.NotRecovered(service.name())));
             }
         }
         boolean undecided = !expected.planUnknown()
@@ -156,19 +147,11 @@ public sealed interface Verdict {
             if (!isAwaited(service) || isPruned(service, expected) || !verdict.isBroken(status.at())) {
                 continue;
             }
-            String subject = "service " + service.shortName()
-                    + (expected.changes(service.name()) ? "" : ", which was not changed,");
-            if (verdict instanceof ServiceVerdict.CrashLooping(var _, var crash)) {
-                return Optional.of(new Degraded(
-                        subject + " is crash-looping"
-                                + crash.map(task -> ": " + TaskDescriptions.cause(task))
-                                        .orElse(""),
-                        crash.stream().map(task -> task.id().value()).toList()));
-            }
-            String reason =
-                    ServiceHealth.of(service, status.nodes(), status.at()).reason();
-            return Optional.of(
-                    new Degraded(subject + " is not up" + (reason.isEmpty() ? "" : ": " + reason), List.of()));
+            return Optional.of(new Degraded(new Fault.Broken(
+                    service.name(),
+                    service.shortName(),
+                    expected.changes(service.name()),
+                    verdict instanceof ServiceVerdict.CrashLooping)));
         }
         return Optional.empty();
     }
@@ -184,7 +167,7 @@ public sealed interface Verdict {
      * deploy may not have started a rollout at all.
      */
     private static Verdict settled(StackStatus status) {
-        Optional<String> failed = Optional.empty();
+        Optional<Fault> failed = Optional.empty();
         for (ServiceState service : status.services()) {
             if (!isAwaited(service)) {
                 continue;
@@ -196,13 +179,11 @@ public sealed interface Verdict {
                         return new InProgress();
                     }
                     case FAILED ->
-                        failed = failed.or(() -> slot.task()
-                                .map(task -> "service " + service.shortName() + ": " + slot.label(status.nodes()) + ": "
-                                        + TaskDescriptions.failure(task)));
+                        failed = failed.or(() -> slot.task().map(task -> new Fault.TaskEnded(service.name(), task)));
                 }
             }
         }
-        return failed.<Verdict>map(reason -> new Failed(reason, List.of()))
+        return failed.<Verdict>map(fault -> new Failed(List.of(fault)))
                 .orElseGet(() -> isUp(status.services(), status) ? new Converged() : new InProgress());
     }
 
@@ -222,21 +203,18 @@ public sealed interface Verdict {
                                 service.spec(), place, ServiceVerdict.currentTask(place), status.at()));
     }
 
-    private static Failed rolloutFailures(StackStatus status) {
-        var reasons = new StringJoiner("; ")
-                .setEmptyValue("a service was removed or rolled back before the release finished");
-        var failedTasks = new ArrayList<String>();
-        for (ServiceState service : status.services()) {
-            stopCause(service).ifPresent(cause -> {
-                reasons.add("service " + service.shortName() + ": " + TaskDescriptions.oneLine(cause.text()));
-                cause.failedTask().ifPresent(failedTasks::add);
-            });
-        }
-        return new Failed(reasons.toString(), List.copyOf(failedTasks));
+    private static List<Fault> stoppedRollouts(StackStatus status) {
+        List<Fault> faults = status.services().stream()
+                .flatMap(service ->
+                        stopCause(service)
+                                .<Fault>map(cause -> new Fault.RolloutStopped(service.name(), cause))
+                                .stream())
+                .toList();
+        return faults.isEmpty() ? List.of(new Fault.Abandoned()) : faults;
     }
 
     /** Why the service's rollout is paused or was rolled back. */
-    static Optional<RolloutCause> stopCause(ServiceState service) {
+    private static Optional<RolloutCause> stopCause(ServiceState service) {
         return switch (service.service().progress()) {
             case Progress.Paused paused -> Optional.of(paused.cause());
             case Progress.RolledBack rolledBack -> Optional.of(rolledBack.cause());

@@ -91,13 +91,16 @@ class FailedDeployTest {
         assertThat(run.code()).isEqualTo(4);
         assertThat(run.err())
                 .containsOnlyOnce("FAILED")
-                .containsOnlyOnce("update paused")
+                .containsOnlyOnce("exited with code 1")
                 .containsOnlyOnce("3 tasks failed")
                 .doesNotContain("new2")
                 .endsWith("""
-                        deploy of demo failed and was not rolled back: service web: update paused: 3 tasks failed: exit 1
-                        Show the logs with: stackctl logs demo_web
-                        Roll back with: stackctl rollback demo
+                        web: 3 tasks failed: exit 1
+                        deploy of demo failed and was not rolled back
+                          Cause:    web.2 (app:1) exited with code 1 on node-b
+                          Serving:  web 3 of 3, on an earlier version
+                          Next:     stackctl logs --tail 20 demo_web
+                                    Roll back with: stackctl rollback demo
                         """);
     }
 
@@ -105,7 +108,7 @@ class FailedDeployTest {
     void noRollbackIsSuggestedIfNoRevisionHasSettled() {
         cluster.revisions.addAll(List.of(Samples.revision(1, Result.FAILED), Samples.revision(2, Result.PAUSED)));
         pausesAfter(1, 1);
-        assertThat(deploy("plain").err()).endsWith("exit 1\nShow the logs with: stackctl logs demo_web\n");
+        assertThat(deploy("plain").err()).endsWith("\n  Next:     stackctl logs --tail 20 demo_web\n");
     }
 
     @Test
@@ -116,7 +119,7 @@ class FailedDeployTest {
                         "FAILED task 1 node-b: exit 1 after",
                         "FAILED task 2 node-b: exit 137 after",
                         "web: 2 tasks failed: exit 1\n",
-                        "update paused: 1 task failed: exit 137\n")
+                        "Cause:    web.2 (app:1) exited with code 137 on node-b\n")
                 .doesNotContain("FAILED task 3");
     }
 
@@ -132,11 +135,16 @@ class FailedDeployTest {
                 List.of(),
                 gone.nodes(),
                 gone.at(),
-                Optional.of("service web: update rolled back due to failure or early termination of task new3")));
+                Optional.of("service web: update rolled back due to failure or early termination of task new3"),
+                Optional.of("new3")));
         var run = deploy("plain");
         assertThat(run.code()).isEqualTo(3);
-        assertThat(run.err())
-                .endsWith("update rolled back: 3 tasks failed: exit 1\nShow the tasks with: stackctl ps demo\n");
+        assertThat(run.err()).endsWith("""
+                        web: 3 tasks failed: exit 1
+                        deploy of demo failed and was rolled back
+                          Cause:    web.3 (app:1) exited with code 1 on node-b
+                          Next:     stackctl ps demo
+                        """);
     }
 
     @Test
@@ -146,7 +154,7 @@ class FailedDeployTest {
                 .progress(PAUSED)
                 .task(task(2, Phase.STARTING).id("new2").version(2).error("not listening on port 80"));
         cluster.states.add(status(105, StackPhase.PAUSED, deaf.build()));
-        assertThat(deploy("plain").err()).contains("x-progress-deadline: not listening on port 80\n");
+        assertThat(deploy("plain").err()).contains("x-progress-deadline on node-b: not listening on port 80\n");
     }
 
     @Test
@@ -157,7 +165,9 @@ class FailedDeployTest {
                 .task(task(2, Phase.STARTING).id("new2").version(2));
         cluster.states.add(status(105, StackPhase.PAUSED, stuck.build()));
         assertThat(deploy("plain").err())
-                .contains("update paused: a task was not serving within x-progress-deadline\n");
+                .contains(
+                        "Cause:    web.2 (app:1) was not serving within x-progress-deadline on node-b",
+                        "Serving:  web is DOWN: 0 of 2 replicas serve\n");
     }
 
     @Test

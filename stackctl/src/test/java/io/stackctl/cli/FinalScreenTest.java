@@ -109,7 +109,9 @@ class FinalScreenTest {
                 105,
                 StackPhase.ROLLING,
                 service("web").task(task(1, Phase.STARTING)).build()));
-        assertThat(screen("deploy demo --timeout 300ms -c " + file()).getLast()).contains("has not converged");
+        assertThat(String.join("\n", screen("deploy demo --timeout 300ms -c " + file())))
+                .containsSubsequence("has not converged", "web is DOWN")
+                .endsWith("Follow it with: stackctl status --wait demo");
     }
 
     @Test

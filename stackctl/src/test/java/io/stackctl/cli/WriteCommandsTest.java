@@ -193,9 +193,11 @@ class WriteCommandsTest {
                 Optional.empty()));
         var run = CommandRun.of(cluster, "service", "update", "-q", "--image", "app:2", "web");
         assertThat(run.err()).endsWith("""
-                update of service web failed and was not rolled back: service web: task ended early
-                Show the tasks with: stackctl service ps web
-                Roll back with: stackctl service rollback web
+                update of service web failed and was not rolled back
+                  Cause:    web: task ended early
+                  Serving:  web is DOWN: 0 of 2 replicas serve
+                  Next:     stackctl service ps --no-trunc demo_web
+                            Roll back with: stackctl service rollback web
                 """);
         assertThat(run.code()).isEqualTo(4);
     }

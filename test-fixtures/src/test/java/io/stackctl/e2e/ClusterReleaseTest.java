@@ -102,7 +102,9 @@ class ClusterReleaseTest {
 
         var badMigration = deploy(3, "create tabel release_3 (id int)");
         exitsWith(3, badMigration);
-        assertThat(badMigration.all()).contains("syntax error", "was left unchanged");
+        assertThat(badMigration.all())
+                .contains("syntax error", "failed and was rolled back", "Cause:    web-pre-deploy ")
+                .containsPattern("web 2 of 2, on \\S+ \\(revision \\d+\\)");
         assertThat(releases()).containsExactly("2", "2");
 
         exitsWith(3, deploy(4, "select 'the table is missing'"));

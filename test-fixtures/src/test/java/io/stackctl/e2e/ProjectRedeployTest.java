@@ -69,7 +69,7 @@ class ProjectRedeployTest {
         var failed = SHARED.host()
                 .query("deploy", "--project", "--timeout=7s", "--on-failure=rollback", "-c", starting("true"), STACK);
         assertThat(failed.code()).as(failed.all()).isEqualTo(3);
-        assertThat(failed.all()).contains("unhealthy");
+        assertThat(failed.all()).containsPattern("Cause: .* failed its health check");
         assertThat(inApp("ls /tmp/ready")).isEqualTo("/tmp/ready");
     }
 

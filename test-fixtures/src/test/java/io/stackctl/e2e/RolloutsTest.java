@@ -74,7 +74,8 @@ class RolloutsTest {
     void aMigrationThatFailsLeavesTheOldReleaseAndShowsItsOutput() throws IOException {
         var failed = deploy("2", "echo no such column; exit 4");
         assertThat(failed.code()).as(failed.all()).isEqualTo(3);
-        assertThat(failed.errors()).contains("no such column", "revision", "failed");
+        assertThat(failed.errors())
+                .contains("no such column", "failed and was rolled back", "exited with code 4", "web 3 of 3, on ");
         assertThat(running("1")).isEqualTo(3);
         assertThat(host.query("logs", "demo_web-pre-deploy").output()).contains("no such column");
     }

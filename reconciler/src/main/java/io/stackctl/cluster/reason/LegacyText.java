@@ -33,7 +33,19 @@ public final class LegacyText {
     private static final String HELD_BACK = "held back by ";
     private static final String REMEDY_SEPARATOR = "; ";
 
+    private static final Pattern REMAINING_DATA = Pattern.compile(
+            "; rolled back to revision \\d+; ([^;]+: data that the release wrote remains in volume .*)");
+
     private LegacyText() {}
+
+    /** The end of an automatic rollback's message that lists the volumes with data of the failed release. */
+    public static Optional<String> remainingData(String message) {
+        return REMAINING_DATA
+                .matcher(message)
+                .results()
+                .map(match -> match.group(1))
+                .findFirst();
+    }
 
     /** Decodes a revision's message. A user's message that imitates the cluster's cannot be told from it. */
     public static RevisionOrigin revisionOrigin(long number, String message, boolean restoresRevision) {

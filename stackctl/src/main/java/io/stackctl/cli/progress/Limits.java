@@ -31,8 +31,8 @@ public final class Limits {
     public static final int MAX_FAILURES_PER_SERVICE = 3;
 
     /**
-     * The maximum number of failed tasks that a waiting command remembers, so that it can replace a task ID in a status
-     * message with the cause of the failure.
+     * The maximum number of failed tasks that a waiting command remembers, so that its report can name the cause
+     * after a rollback has removed them.
      */
     public static final int MAX_FAILED_TASKS = 10_000;
 

@@ -2,13 +2,18 @@ package io.stackctl.cli.wait;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.StackFeed;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.StackView;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.report.Expectation;
+import io.stackctl.report.ReleaseFacts;
 import io.stackctl.report.StackStatus;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The stack or service that a command waits for, and the messages about it. */
@@ -39,9 +44,22 @@ public sealed interface Awaited permits AwaitedStack, AwaitedService {
     /** The stack with its history. Empty for a service, and if it cannot be read, which must not change the exit code. */
     Optional<Stack> history(ClusterClient client) throws InterruptedException;
 
-    /** The sentences that say how to undo the unfinished change. */
-    List<String> recoveryHints(Optional<Stack> history, StackStatus status);
+    /** The specs of all tasks. Empty if they cannot be read, which must not change the exit code. */
+    default Map<SpecKey, ServiceSpec> taskSpecs(ClusterClient client) throws InterruptedException {
+        try {
+            return (scope() == ReleaseFacts.Scope.STACK
+                            ? client.tasks(Optional.of(name()), List.of())
+                            : client.tasks(Optional.empty(), List.of(name())))
+                    .specs();
+        } catch (ClusterException unreachable) {
+            return Map.of();
+        }
+    }
+
+    ReleaseFacts.Scope scope();
 
     /** The command that follows a rollout after the wait has ended. */
-    String followCommand();
+    default String followCommand() {
+        return scope().followCommand(name());
+    }
 }

@@ -7,6 +7,7 @@ import io.stackctl.cli.progress.ServiceProgress;
 import io.stackctl.cli.progress.StackView;
 import io.stackctl.cluster.Stack;
 import io.stackctl.report.Expectation;
+import io.stackctl.report.ReleaseFacts;
 import io.stackctl.report.StackStatus;
 import java.time.Duration;
 import java.util.List;
@@ -66,19 +67,14 @@ public record AwaitedService(String id, String name, String verb) implements Awa
      * return to.
      */
     @Override
-    public List<String> recoveryHints(Optional<Stack> history, StackStatus status) {
+    public ReleaseFacts.Scope scope() {
         return UPDATE.equals(verb) || SCALING.equals(verb)
-                ? List.of("Roll back with: stackctl service rollback " + name)
-                : List.of();
+                ? ReleaseFacts.Scope.SERVICE_UPDATE
+                : ReleaseFacts.Scope.SERVICE;
     }
 
     @Override
     public Optional<Stack> history(ClusterClient client) {
         return Optional.empty();
-    }
-
-    @Override
-    public String followCommand() {
-        return progressCommand();
     }
 }

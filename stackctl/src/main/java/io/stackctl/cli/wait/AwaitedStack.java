@@ -9,8 +9,7 @@ import io.stackctl.cli.progress.ProgressEvents;
 import io.stackctl.cli.progress.StackView;
 import io.stackctl.cluster.Stack;
 import io.stackctl.report.Expectation;
-import io.stackctl.report.NextStep;
-import io.stackctl.report.RecoveryHints;
+import io.stackctl.report.ReleaseFacts;
 import io.stackctl.report.StackStatus;
 import java.time.Duration;
 import java.util.List;
@@ -79,15 +78,7 @@ public record AwaitedStack(String name, String verb) implements Awaited {
     }
 
     @Override
-    public List<String> recoveryHints(Optional<Stack> history, StackStatus status) {
-        return history.map(stack -> RecoveryHints.ofRollouts(stack, status.services()).stream()
-                        .map(NextStep::text)
-                        .toList())
-                .orElse(List.of());
-    }
-
-    @Override
-    public String followCommand() {
-        return "stackctl status --wait " + name;
+    public ReleaseFacts.Scope scope() {
+        return ReleaseFacts.Scope.STACK;
     }
 }

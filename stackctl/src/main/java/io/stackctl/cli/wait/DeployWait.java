@@ -12,22 +12,24 @@ import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.Limits;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressPrinter;
-import io.stackctl.cluster.Phase;
+import io.stackctl.cli.progress.ReportBlock;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.report.Expectation;
+import io.stackctl.report.FailureCause;
+import io.stackctl.report.Fault;
 import io.stackctl.report.HeldUpdates;
-import io.stackctl.report.LastServingTask;
-import io.stackctl.report.NextStep;
 import io.stackctl.report.PartialStatus;
-import io.stackctl.report.RecoveryHints;
+import io.stackctl.report.ReleaseFacts;
+import io.stackctl.report.ReleaseReport;
 import io.stackctl.report.RolloutWaits;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.report.Verdict;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.retry.Deadline;
@@ -36,7 +38,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Waits for a deploy or a change to one service. Prints each status as it arrives until {@link Verdict} reports an
@@ -63,6 +66,10 @@ public final class DeployWait {
     private Deadline sinceLastStatus = Deadline.expired();
     private List<String> skippedServices = List.of();
     private final TaskFailures failures = new TaskFailures();
+
+    /** The specs that the services have had during the wait. A rollback may delete them. */
+    private final SortedMap<SpecKey, ServiceSpec> specs = new TreeMap<>();
+
     private Optional<StackStatus> last = Optional.empty();
 
     public DeployWait(
@@ -166,7 +173,12 @@ public final class DeployWait {
         if (!events.isEmpty()) {
             stallNotice = Deadline.after(STALL_NOTICE_DELAY);
         }
-        status.services().forEach(service -> service.tasks().forEach(failures::observe));
+        List<Task> newFailures =
+                events.stream().flatMap(event -> event.failedTask().stream()).toList();
+        for (ServiceState service : status.services()) {
+            failures.observe(service, newFailures);
+            specs.put(service.service().spec(), service.spec());
+        }
         printer.show(awaited.view(status, expected), events, context.clock().instant(), timeout.remaining());
         for (ProgressEvent event : events) {
             if (event.failedTask().isPresent()
@@ -193,16 +205,18 @@ public final class DeployWait {
             case Verdict.InProgress _ -> Optional.empty();
             case Verdict.Converged _ -> Optional.of(finishConverged());
             case Verdict.Canary(var summary) -> Optional.of(finishCanary(summary));
-            case Verdict.RolledBack(var reason, var failedTasks) ->
-                finishFailed(ExitCode.ROLLED_BACK, " failed and was rolled back: ", reason, failedTasks, status);
-            case Verdict.Failed(var reason, var failedTasks) ->
-                finishFailed(ExitCode.FAILED, " failed and was not rolled back: ", reason, failedTasks, status);
-            case Verdict.Degraded(var reason, var failedTasks) ->
-                finishFailed(ExitCode.FAILED, " has finished, but ", reason, failedTasks, status);
+            case Verdict.RolledBack _ -> finishFailed(ExitCode.ROLLED_BACK, "failed and was rolled back", status);
+            case Verdict.Failed _ -> finishFailed(ExitCode.FAILED, "failed and was not rolled back", status);
+            case Verdict.Degraded(var broken) -> finishFailed(ExitCode.FAILED, degradedOutcome(broken), status);
             case Verdict.Superseded(long newerRevision) ->
                 finish(ExitCode.CONFLICT, awaited.supersededMessage(newerRevision));
             case Verdict.Removed _ -> finish(ExitCode.CONFLICT, awaited.removedMessage());
         };
+    }
+
+    private static String degradedOutcome(Fault.Broken broken) {
+        return "has finished, but service " + broken.shortName() + (broken.changed() ? "" : ", which was not changed,")
+                + (broken.crashLooping() ? " is crash-looping" : " is not up");
     }
 
     /** Names who has aborted or rolled back the awaited revision. */
@@ -214,7 +228,7 @@ public final class DeployWait {
                         + rollback.restores().orElseThrow());
     }
 
-    /** Why the rollout waits, until when, and how to end it. */
+    /** Why the rollout waits, and until when. Nothing has failed yet, so there is no advice to roll back. */
     private List<String> explainWait() throws InterruptedException {
         if (last.isEmpty()) {
             return List.of();
@@ -223,81 +237,49 @@ public final class DeployWait {
         Optional<Stack> history = awaited.history(client);
         var lines = new ArrayList<>(new RolloutWaits(status, history.flatMap(Stack::current)).lines());
         lines.addAll(HeldUpdates.notes(status.services()));
-        lines.addAll(awaited.recoveryHints(history, status));
         return lines;
     }
 
-    /** Finishes the wait by printing the cause, followed by the commands to run next. */
-    private Optional<ExitCode> finishFailed(
-            ExitCode code, String outcome, String reason, List<String> failedTasks, StackStatus status)
+    private Optional<ExitCode> finishFailed(ExitCode code, String outcome, StackStatus status)
             throws InterruptedException {
-        var tasks = status.services().stream()
-                .flatMap(service -> service.tasks().stream())
-                .toList();
-        List<TaskFailures.Group> blamed = failures.groupsOf(failedTasks, tasks);
-        List<RolloutCause> causes = status.services().stream()
-                .flatMap(service -> Verdict.stopCause(service).stream())
-                .toList();
-        var hints = new ArrayList<String>();
-
-        hints.add(Stream.concat(blamed.stream(), failures.all().stream())
-                .flatMap(group -> troubleshootingHint(group.first(), status).stream())
-                .findFirst()
-                .orElse("Show the tasks with: " + awaited.progressCommand()));
-        if (code == ExitCode.FAILED) {
-            hints.addAll(awaited.recoveryHints(awaited.history(client), status));
-            hints.addAll(RecoveryHints.ofEndedTasks(status).stream()
-                    .map(NextStep::text)
-                    .toList());
-        }
-        List<Task> alreadyBroken = failures.inBrokenSlots(failedTasks);
-        for (ServiceState service : status.services()) {
-            if (alreadyBroken.stream().anyMatch(failed -> LastServingTask.wasKept(status, service, failed))) {
-                hints.add(keptTaskHint(service));
-            }
-        }
-        return finish(
-                code,
-                awaited.operation() + outcome + failures.explain(reason, failedTasks, tasks),
-                hints,
-                failures.repeatedExcept(blamed, causes));
+        printReport(awaited.operation() + " " + outcome, ReleaseReport.of(facts(status)));
+        return Optional.of(code);
     }
 
-    private String keptTaskHint(ServiceState service) {
-        String override = switch (awaited) {
-            case AwaitedStack _ -> "deploy with --on-failure keep";
-            case AwaitedService _ -> "update with --update-failure-action continue";
-        };
-        return "The last serving task of " + service.name()
-                + " was kept, because the new version failed in a replica that was already failing."
-                + " Repair that replica or add one. To replace the task at the risk of an outage, " + override;
+    private ReleaseFacts facts(StackStatus status) throws InterruptedException {
+        specs.putAll(awaited.taskSpecs(client));
+        return new ReleaseFacts(
+                status, expected, awaited.scope(), awaited.history(client), specs, failures.witnessed());
     }
 
-    /**
-     * Suggests the command that shows the task's log, or its error if it never ran and so has no log. Returns empty if
-     * its service is gone.
-     */
-    private static Optional<String> troubleshootingHint(Task failed, StackStatus status) {
-        boolean ran = failed.status().container().isPresent() && failed.phase() != Phase.REJECTED;
-        return status.services().stream()
-                .filter(service -> service.service().id().equals(failed.spec().service())
-                        && !service.service().removing())
-                .findFirst()
-                .map(service -> (ran
-                                ? "Show the logs with: stackctl logs "
-                                : "Show the errors with: stackctl service ps --no-trunc ")
-                        + service.name());
+    private void printReport(String headline, ReleaseReport report) throws InterruptedException {
+        Optional<Task> failed = report.cause().flatMap(FailureCause::task);
+        List<String> log = failed.isPresent() ? logs.tail(failed.get(), failures.firstLike(failed.get())) : List.of();
+        printRepeatCounts();
+        warnAboutNodes();
+        context.printNotice(headline);
+        List<String> block = ReportBlock.lines(report, log);
+        // The block quotes a container's output, which must not give commands to a CI runner.
+        context.ciWorkflowCommands()
+                .ifPresentOrElse(
+                        commands -> commands.verbatim(
+                                block.stream().map(context::hideSecrets).toList()),
+                        () -> block.forEach(context::printNotice));
+        printer.onFinished(Optional.of(
+                report.cause().map(cause -> headline + ": " + cause.summary()).orElse(headline)));
+        annotate(headline + "\n" + String.join("\n", ReportBlock.withoutOutput(report)));
     }
 
     /** Prints how often each failure recurred, since only its first occurrence was shown. */
-    private void printRepeatCounts(List<TaskFailures.Group> repeated) {
+    private void printRepeatCounts() {
         printer.end();
-        repeated.forEach(
-                group -> printMessage((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
+        failures.repeated()
+                .forEach(group ->
+                        printMessage((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
     }
 
     private ExitCode finishConverged() {
-        printRepeatCounts(failures.repeated());
+        printRepeatCounts();
         if (expected.changed()
                 || (expected.rollback() && sawRollout)
                 || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)) {
@@ -323,7 +305,7 @@ public final class DeployWait {
     }
 
     private ExitCode finishCanary(String summary) {
-        printRepeatCounts(failures.repeated());
+        printRepeatCounts();
         warnAboutNodes();
         context.printNotice(
                 "canary of " + awaited.name() + " is serving: " + summary + ". Continue with: stackctl promote "
@@ -338,30 +320,21 @@ public final class DeployWait {
     }
 
     private Optional<ExitCode> finish(ExitCode code, String reason) {
-        return finish(code, reason, List.of(), failures.repeated());
-    }
-
-    private Optional<ExitCode> finish(
-            ExitCode code, String reason, List<String> hints, List<TaskFailures.Group> repeated) {
-        printRepeatCounts(repeated);
+        printRepeatCounts();
         warnAboutNodes();
         context.printNotice(reason);
-        hints.forEach(context::printNotice);
         reportFailure(reason);
         return Optional.of(code);
     }
 
     private ExitCode finishTimedOut() throws InterruptedException {
-        String missing =
-                last.map(status -> awaited.view(status, expected).waitingFor()).orElse("");
-        printRepeatCounts(failures.repeated());
-        warnAboutNodes();
-        String reason = "timeout after " + Durations.brief(timeout.total().orElse(Duration.ZERO)) + ": "
-                + awaited.name() + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);
-        context.printNotice(
-                reason + "; the rollout continues in the cluster. Follow it with: " + awaited.followCommand());
-        explainWait().forEach(context::printNotice);
-        reportFailure(reason);
+        String headline = "timeout after " + Durations.brief(timeout.total().orElse(Duration.ZERO)) + ": "
+                + awaited.name() + " has not converged; the rollout continues in the cluster";
+        if (last.isEmpty()) {
+            finish(ExitCode.TIMEOUT, headline + ". Follow it with: " + awaited.followCommand());
+        } else {
+            printReport(headline, ReleaseReport.afterTimeout(facts(last.get().after(sinceLastStatus.elapsed()))));
+        }
         return ExitCode.TIMEOUT;
     }
 
@@ -375,7 +348,11 @@ public final class DeployWait {
 
     private void reportFailure(String reason) {
         printer.onFinished(Optional.of(reason));
+        annotate(reason);
+    }
+
+    private void annotate(String message) {
         context.ciWorkflowCommands()
-                .ifPresent(commands -> commands.annotate("error", Optional.empty(), awaited.name(), reason));
+                .ifPresent(commands -> commands.annotate("error", Optional.empty(), awaited.name(), message));
     }
 }

@@ -6,16 +6,22 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.progress.Limits;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskId;
 import io.stackctl.report.TaskDescriptions;
 import io.stackctl.wire.retry.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Fetches the last log lines of failed tasks. */
 final class FailureLogs {
     private final ClusterClient client;
+
+    /** The logs that were shown. A rollback may remove their tasks before the wait ends. */
+    private final Map<TaskId, List<String>> shown = new HashMap<>();
 
     FailureLogs(ClusterClient client) {
         this.client = client;
@@ -39,10 +45,27 @@ final class FailureLogs {
         var lines = new ArrayList<String>();
         try {
             read(failure.failedTask().get(), lines);
+            shown.put(failure.failedTask().get().id(), List.copyOf(lines));
         } catch (ClusterException unavailable) {
             lines.add("(cannot read the task's log: " + unavailable.getMessage() + ")");
         }
         return lines;
+    }
+
+    /** Returns the end of the task's log, or else that of {@code similar}, which failed in the same way. */
+    List<String> tail(Task task, Optional<Task> similar) throws InterruptedException {
+        var lines = new ArrayList<>(shown.getOrDefault(task.id(), List.of()));
+        if (!shown.containsKey(task.id()) && task.status().container().isPresent()) {
+            try {
+                read(task, lines);
+            } catch (ClusterException unavailable) {
+                lines.clear();
+            }
+        }
+        return lines.isEmpty()
+                ? similar.map(other -> shown.getOrDefault(other.id(), List.of()))
+                        .orElse(List.of())
+                : lines;
     }
 
     private void read(Task task, List<String> lines) throws ClusterException, InterruptedException {

@@ -4,16 +4,16 @@ import io.stackctl.cli.progress.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.TaskId;
+import io.stackctl.report.ReleaseFacts.WitnessedTask;
+import io.stackctl.report.ServiceState;
 import io.stackctl.report.TaskDescriptions;
 import io.stackctl.rollout.SlotHealth;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Counts the tasks that fail while a command waits, by service and cause, so that each cause is reported once. */
 final class TaskFailures {
@@ -26,20 +26,8 @@ final class TaskFailures {
 
     private final Map<GroupKey, Group> groups = new LinkedHashMap<>();
 
-    /**
-     * The group of each failed task, by task ID. It is recorded because a rollback may remove the task, with its
-     * service, before the wait ends.
-     */
-    private final Map<String, GroupKey> keysByTask = new HashMap<>();
-
-    /**
-     * The tasks that were seen unhealthy or not listening, by task ID. They are recorded because a task's error is cleared when a
-     * rollback stops it.
-     */
-    private final Map<String, Task> unreadyTasks = new HashMap<>();
-
-    /** The tasks of slots that were already broken, by task ID. A rollback may remove them before the wait ends. */
-    private final Map<String, Task> tasksInBrokenSlots = new HashMap<>();
+    /** The failing tasks by ID. A rollback may remove them or clear their errors before the wait ends. */
+    private final Map<TaskId, WitnessedTask> witnessed = new LinkedHashMap<>();
 
     private record GroupKey(ServiceId service, String cause) {
         static GroupKey of(Task task) {
@@ -54,30 +42,8 @@ final class TaskFailures {
      * for a single service.
      */
     record Group(String service, Task first, int count) {
-        private boolean hasSameCountAndCause(Group other) {
-            return count == other.count && TaskDescriptions.cause(first).equals(TaskDescriptions.cause(other.first));
-        }
-
-        private boolean isCountedBy(RolloutCause cause) {
-            if (cause instanceof RolloutCause.RollbackRefused refused) {
-                return isCountedBy(refused.failure());
-            }
-            return cause instanceof RolloutCause.TasksNotStarted notStarted && notStarted.count() == count;
-        }
-
         /** Returns a summary such as {@code 3 tasks failed: exit 1}. */
         String text() {
-            if (first.status().unhealthy()) {
-                return "a task is still " + TaskDescriptions.cause(first);
-            }
-            // If a task stopped a rollout but neither failed nor exited, it must have missed the progress deadline.
-            if (!first.phase().failure() && first.phase() != Phase.COMPLETE) {
-                return "a task was not serving within x-progress-deadline"
-                        + first.blockedMessage()
-                                .or(first.status()::error)
-                                .map(message -> ": " + TaskDescriptions.oneLine(message))
-                                .orElse("");
-            }
             return count + (count == 1 ? " task failed: " : " tasks failed: ") + TaskDescriptions.cause(first);
         }
     }
@@ -88,9 +54,6 @@ final class TaskFailures {
      */
     boolean add(String service, Task task) {
         var key = GroupKey.of(task);
-        if (keysByTask.size() < Limits.MAX_FAILED_TASKS) {
-            keysByTask.put(task.id().value(), key);
-        }
         if (groups.computeIfPresent(key, (_, existing) -> new Group(service, existing.first(), existing.count() + 1))
                 != null) {
             return false;
@@ -105,72 +68,44 @@ final class TaskFailures {
         return true;
     }
 
-    /** Remembers whether a task is unhealthy or in a broken slot, in case a rollout later fails because of it. */
-    void observe(Task task) {
-        if (SlotHealth.inheritsFailures(task.attempts()) && tasksInBrokenSlots.size() < Limits.MAX_FAILED_TASKS) {
-            tasksInBrokenSlots.put(task.id().value(), task);
-        }
-        boolean hasProblem = task.status().unhealthy()
-                || (task.phase() == Phase.STARTING && task.status().error().isPresent());
-        if (hasProblem && unreadyTasks.size() < Limits.MAX_FAILED_TASKS) {
-            unreadyTasks.put(task.id().value(), task);
-        } else if (task.alive() && !hasProblem) {
-            unreadyTasks.remove(task.id().value());
-        }
-    }
-
-    /** Returns the tasks with the given IDs whose slots were already failing under an earlier version. */
-    List<Task> inBrokenSlots(List<String> failedTasks) {
-        return failedTasks.stream()
-                .flatMap(id -> Stream.ofNullable(tasksInBrokenSlots.get(id)))
-                .toList();
-    }
-
-    /** Replaces each task ID in a rollout's status message with that task's cause of failure, where it is known. */
-    String explain(String message, List<String> failedTasks, List<Task> tasks) {
-        String explained = message;
-        for (String id : failedTasks) {
-            Optional<Group> group = group(id, tasks);
-            if (group.isPresent()) {
-                explained = explained.replace(
-                        RolloutCause.TaskFailed.dueTo(id), ": " + group.get().text());
+    /** Remembers the tasks that a rollout may later blame. {@code newFailures} have failed since the previous status. */
+    void observe(ServiceState service, List<Task> newFailures) {
+        for (Task task : service.tasks()) {
+            boolean known = witnessed.containsKey(task.id());
+            boolean failed = task.phase().failure() && (known || newFailures.contains(task));
+            boolean inBrokenSlot = SlotHealth.inheritsFailures(task.attempts()) && (task.alive() || !known);
+            if (failed || inBrokenSlot || isUnready(task)) {
+                remember(service, task);
+            } else if (task.alive() && task.occupiesSlot()) {
+                witnessed.remove(task.id());
             }
         }
-        return explained;
     }
 
-    /** Returns the known failures of the tasks with the given IDs. */
-    List<Group> groupsOf(List<String> failedTasks, List<Task> tasks) {
-        return failedTasks.stream().flatMap(id -> group(id, tasks).stream()).toList();
+    private static boolean isUnready(Task task) {
+        return task.status().unhealthy()
+                || (task.phase() == Phase.STARTING && task.status().error().isPresent());
     }
 
-    private Optional<Group> group(String id, List<Task> tasks) {
-        return Optional.ofNullable(keysByTask.get(id))
-                .map(groups::get)
-                .or(() -> Optional.ofNullable(unreadyTasks.get(id)).map(task -> new Group("", task, 1)))
-                .or(() -> tasks.stream()
-                        .filter(task -> task.id().value().equals(id))
-                        // Skip a live task that replaced a failed task. It is not the cause: the message names it only
-                        // because the failed task is no longer in the task history.
-                        .filter(task -> !task.alive() || task.attempts().early() == 0)
-                        .findFirst()
-                        .map(task -> new Group("", task, 1)));
+    private void remember(ServiceState service, Task task) {
+        if (witnessed.size() < Limits.MAX_FAILED_TASKS || witnessed.containsKey(task.id())) {
+            var alone = new ServiceState(
+                    service.service(), service.spec(), List.of(task), service.stackName(), service.previousSpec());
+            witnessed.put(task.id(), new WitnessedTask(alone, task));
+        }
+    }
+
+    List<WitnessedTask> witnessed() {
+        return List.copyOf(witnessed.values());
+    }
+
+    /** The first task that failed in the same way. */
+    Optional<Task> firstLike(Task task) {
+        return Optional.ofNullable(groups.get(GroupKey.of(task))).map(Group::first);
     }
 
     /** Returns the failures that occurred more than once. */
     List<Group> repeated() {
-        return all().stream().filter(group -> group.count() > 1).toList();
-    }
-
-    /** Returns the repeated failures whose count neither a blamed failure nor a rollout's cause already gives. */
-    List<Group> repeatedExcept(List<Group> blamed, List<RolloutCause> causes) {
-        return repeated().stream()
-                .filter(group -> blamed.stream().noneMatch(group::hasSameCountAndCause))
-                .filter(group -> causes.stream().noneMatch(group::isCountedBy))
-                .toList();
-    }
-
-    List<Group> all() {
-        return List.copyOf(groups.values());
+        return groups.values().stream().filter(group -> group.count() > 1).toList();
     }
 }

@@ -17,7 +17,9 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.report.Expectation;
+import io.stackctl.report.Fault;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.report.Verdict;
@@ -42,6 +44,12 @@ class VerdictTest {
     private static final Progress BACK = new Progress.Rolling(
             Progress.Direction.BACK, START, new Birth(new Revision(110), 0), 2, Optional.of("too many failures"));
 
+    private static final ServiceState FAILED_ONCE = oneShot(task(1, io.stackctl.cluster.Phase.FAILED)
+            .desired(Desired.SHUTDOWN)
+            .failed("task: non-zero exit (3)", 3, Duration.ofMillis(2300)));
+    private static final Fault UNDONE =
+            new Fault.RevisionUndone("revision 43 failed: service new: exit 1", Optional.empty());
+
     record Case(String name, StackStatus status, Verdict verdict) {
         @Override
         public String toString() {
@@ -63,10 +71,9 @@ class VerdictTest {
                     of(
                             "a one-shot failed and is not retried",
                             StackPhase.SETTLED,
-                            new Verdict.Failed("service init: task 1 on node-b: exit 3 after 2.3s", List.of()),
-                            oneShot(task(1, io.stackctl.cluster.Phase.FAILED)
-                                    .desired(Desired.SHUTDOWN)
-                                    .failed("task: non-zero exit (3)", 3, Duration.ofMillis(2300)))),
+                            new Verdict.Failed(List.of(new Fault.TaskEnded(
+                                    "demo_init", FAILED_ONCE.tasks().getFirst()))),
+                            FAILED_ONCE),
                     of(
                             "a global service serves on every available node",
                             StackPhase.SETTLED,
@@ -100,14 +107,14 @@ class VerdictTest {
                     of(
                             "a service was paused",
                             StackPhase.PAUSED,
-                            new Verdict.Failed("service web: update paused", List.of()),
+                            new Verdict.Failed(List.of(stopped("update paused"))),
                             service("web")
                                     .progress(new Progress.Paused(Progress.Direction.FORWARD, "update paused", START))
                                     .build()),
                     of(
                             "the stack was rolled back",
                             StackPhase.ROLLED_BACK,
-                            new Verdict.RolledBack("service web: task 3 failed", List.of()),
+                            new Verdict.RolledBack(List.of(stopped("task 3 failed"))),
                             service("web")
                                     .progress(new Progress.RolledBack("task 3 failed", START))
                                     .build()),
@@ -144,17 +151,19 @@ class VerdictTest {
                                             .progress(new Progress.Paused(
                                                     Progress.Direction.BACK, "task 3 failed", START))
                                             .build()),
-                            new Verdict.Failed(
-                                    "revision 43 failed: service new: exit 1; while rolling back: service web: task 3 failed",
-                                    List.of())),
+                            new Verdict.Failed(List.of(UNDONE, stopped("task 3 failed")))),
                     new Case(
                             "the only failed service has since been removed",
                             newer(
                                     StackPhase.ROLLED_BACK,
                                     Optional.of("revision 43 failed: service new: exit 1"),
                                     WHOLE),
-                            new Verdict.RolledBack("revision 43 failed: service new: exit 1", List.of())))
+                            new Verdict.RolledBack(List.of(UNDONE))))
             .toList();
+
+    private static Fault stopped(String text) {
+        return new Fault.RolloutStopped("demo_web", new RolloutCause.Unrecognized(text, false));
+    }
 
     private static Case of(String name, StackPhase phase, Verdict verdict, ServiceState... services) {
         return new Case(name, status(120, phase, services), verdict);

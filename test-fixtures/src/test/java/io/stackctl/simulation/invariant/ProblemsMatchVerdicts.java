@@ -40,7 +40,8 @@ public final class ProblemsMatchVerdicts implements Invariant {
                 "an operator's message is reported as a problem: %s",
                 problems);
         // Stopping a service fails the wait of a client, but an operator has asked for it.
-        if ((verdict instanceof Verdict.Failed(var why, var _) && !why.contains("because the service was stopped"))
+        if ((verdict instanceof Verdict.Failed(var faults)
+                        && !StoredReasons.of(faults).contains("because the service was stopped"))
                 || verdict instanceof Verdict.RolledBack) {
             Violation.unless(!problems.isEmpty(), "no problem is found for %s", verdict);
         }

@@ -159,11 +159,15 @@ public final class OperatorScenario {
     }
 
     public static void formCluster(World world, int nodes) {
+        formCluster(world, nodes, 2);
+    }
+
+    public static void formCluster(World world, int nodes, int taskHistory) {
         var usual = world.state.settings();
         world.leader.request(new Change.PutSettings(new ClusterSettings(
                         Optional.of(new ClusterId("cluster")),
                         usual.format(),
-                        2,
+                        taskHistory,
                         usual.addressPools(),
                         usual.poolPrefix(),
                         Optional.empty(),

@@ -14,12 +14,14 @@ import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.report.Expectation;
+import io.stackctl.report.Fault;
 import io.stackctl.report.PartialStatus;
 import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Invariant;
 import io.stackctl.simulation.invariant.NoSuccessWhileCrashing;
+import io.stackctl.simulation.invariant.StoredReasons;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.view.StackPhase;
 import java.time.Instant;
@@ -303,8 +305,8 @@ public final class StackModel implements Invariant {
                 waiting.deploy().ifPresent(deploy -> fileRuns(deploy.file()));
                 canary = waiting.deploy();
             }
-            case Verdict.RolledBack(var why, var _) -> rolledBack(waiting, why);
-            case Verdict.Failed(var why, var _) -> failed(waiting, why);
+            case Verdict.RolledBack(var faults) -> rolledBack(waiting, StoredReasons.of(faults));
+            case Verdict.Failed(var faults) -> failed(waiting, faults);
             case Verdict.Degraded _, Verdict.Superseded _, Verdict.Removed _ -> {}
         }
         if (verdict instanceof Verdict.Converged) {
@@ -383,13 +385,14 @@ public final class StackModel implements Invariant {
                                 wanted)));
     }
 
-    private void failed(Wait waiting, String why) {
+    private void failed(Wait waiting, List<Fault> faults) {
+        String why = StoredReasons.of(faults);
         Violation.unless(
-                removedAny || !manual.everChanged.isEmpty() || !why.contains("before the release finished"),
+                removedAny || !manual.everChanged.isEmpty() || !faults.contains(new Fault.Abandoned()),
                 "exit code 4, but nothing failed");
         if (!promisesRollback(waiting)
                 || (mayLackObject && why.contains("which no longer exists"))
-                || why.contains("while rolling back")
+                || faults.getFirst() instanceof Fault.RevisionUndone
                 || why.contains("rollback paused")) {
             return;
         }

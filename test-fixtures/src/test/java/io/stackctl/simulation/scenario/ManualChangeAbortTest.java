@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.StackRevision.OnFailure;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.report.Verdict;
+import io.stackctl.simulation.invariant.StoredReasons;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import java.util.Optional;
@@ -94,7 +95,7 @@ class ManualChangeAbortTest {
         assertThat(steps.deploy("front broken:4", "web good:2"))
                 .isInstanceOfSatisfying(
                         Verdict.Failed.class,
-                        failed ->
-                                assertThat(failed.reason()).contains("needs config settings, which no longer exists"));
+                        failed -> assertThat(StoredReasons.of(failed.faults()))
+                                .contains("needs config settings, which no longer exists"));
     }
 }

@@ -17,6 +17,7 @@ import io.stackctl.report.Expectation;
 import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.Requests;
 import io.stackctl.simulation.engine.World;
+import io.stackctl.simulation.invariant.StoredReasons;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
@@ -90,7 +91,7 @@ class PreDeployTest {
         assertThat(verdict())
                 .isInstanceOfSatisfying(
                         Verdict.RolledBack.class,
-                        back -> assertThat(back.reason())
+                        back -> assertThat(StoredReasons.of(back.faults()))
                                 .contains("revision 2 failed: service demo_web-pre-deploy: 1 task failed to start"));
         assertThat(tasks("demo_web-pre-deploy"))
                 .as("the task is kept for its logs")

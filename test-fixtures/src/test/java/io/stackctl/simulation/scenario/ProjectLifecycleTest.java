@@ -12,6 +12,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
+import io.stackctl.simulation.invariant.StoredReasons;
 import io.stackctl.simulation.operator.Handlers;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
@@ -118,9 +119,9 @@ class ProjectLifecycleTest {
         assertThat(up(MIGRATE.formatted("broken:1"), WEB.formatted("good:1") + " default-deadline"))
                 .isInstanceOfSatisfying(
                         Verdict.Failed.class,
-                        failed -> assertThat(failed.reason())
+                        failed -> assertThat(StoredReasons.of(failed.faults()))
                                 .contains(
-                                        "service web: held back by depends_on migrate: service_completed_successfully"));
+                                        "service a_web: held back by depends_on migrate: service_completed_successfully"));
 
         assertThat(tasks("web")).extracting(Task::phase).containsOnly(Phase.READY);
         assertThat(world.now).isBefore(began.plusSeconds(30));

@@ -17,6 +17,7 @@ import io.stackctl.release.ReleaseState;
 import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Invariant;
+import io.stackctl.simulation.invariant.StoredReasons;
 import io.stackctl.simulation.operator.Handlers;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
@@ -203,7 +204,7 @@ class ReleaseTest {
         assertThat(steps.outcome())
                 .isInstanceOfSatisfying(
                         Verdict.RolledBack.class,
-                        back -> assertThat(back.reason()).contains("a_web-pre-deploy was removed"));
+                        back -> assertThat(StoredReasons.of(back.faults())).contains("a_web-pre-deploy was removed"));
         assertThat(steps.services()).containsExactly("a_web good:1 x2");
     }
 
@@ -224,7 +225,7 @@ class ReleaseTest {
         assertThat(steps.deploy("db broken:1", "web good:2 pre-deploy=good depends_on=db"))
                 .isInstanceOfSatisfying(
                         Verdict.Failed.class,
-                        failed -> assertThat(failed.reason()).contains("service db"));
+                        failed -> assertThat(StoredReasons.of(failed.faults())).contains("service a_db"));
 
         assertThat(steps.deploy("db good:3", "web good:2 pre-deploy=good depends_on=db"))
                 .isInstanceOf(Verdict.Converged.class);

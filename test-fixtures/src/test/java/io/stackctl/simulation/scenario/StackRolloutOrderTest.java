@@ -8,6 +8,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
+import io.stackctl.simulation.invariant.StoredReasons;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import java.time.Instant;
@@ -131,7 +132,7 @@ class StackRolloutOrderTest {
         assertThat(deploy(OnFailure.PAUSE, "db broken:2", web("good:2")))
                 .isInstanceOfSatisfying(
                         Verdict.Failed.class,
-                        failed -> assertThat(failed.reason()).contains("held back by depends_on db"));
+                        failed -> assertThat(StoredReasons.of(failed.faults())).contains("held back by depends_on db"));
         assertThat(current("web")).isEmpty();
 
         deploy(OnFailure.KEEP, "db broken:2", web("good:2"));

@@ -138,8 +138,11 @@ class DeployCommandTest {
         assertThat(run.err())
                 .contains("FAILED task 2 node-b: exit 1 after 2.3s", "| panic: missing REDIS_URL")
                 .endsWith("""
-                deploy of demo failed and was rolled back: service web: 1 of 2 tasks failed
-                Show the logs with: stackctl logs demo_web
+                deploy of demo failed and was rolled back
+                  Cause:    web.2 (app:1) exited with code 1 on node-b
+                            | panic: missing REDIS_URL
+                  Serving:  web is DOWN: 0 of 2 replicas serve
+                  Next:     stackctl logs --tail 20 demo_web
                 """);
         assertThat(run.code()).isEqualTo(3);
     }
@@ -154,7 +157,7 @@ class DeployCommandTest {
                                 Progress.Direction.FORWARD, "update paused due to failure", Samples.START))
                         .build()));
         var run = deploy();
-        assertThat(run.err()).contains("failed and was not rolled back: service web: update paused due to failure");
+        assertThat(run.err()).contains("failed and was not rolled back\n  Cause:    web: update paused due to failure");
         assertThat(run.code()).isEqualTo(4);
     }
 
@@ -165,7 +168,9 @@ class DeployCommandTest {
         var run = deploy("--timeout", "300ms");
         assertThat(run.err())
                 .contains(
-                        "timeout after 0.3s: demo has not converged, still waiting for web 1/2",
+                        "timeout after 0.3s: demo has not converged",
+                        "Waiting:  demo_web: starting",
+                        "Serving:  web 1 of 2, on app:1",
                         "stackctl status --wait demo");
         assertThat(run.code()).isEqualTo(5);
     }

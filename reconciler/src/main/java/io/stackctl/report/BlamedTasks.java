@@ -1,0 +1,109 @@
+package io.stackctl.report;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Task;
+import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.report.ReleaseFacts.WitnessedTask;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the task that explains a failure, among those that exist and those that a waiting command has seen. */
+record BlamedTasks(ReleaseFacts facts) {
+    private static final Comparator<WitnessedTask> BY_AGE =
+            Comparator.comparing(found -> found.task().creationOrder());
+
+    Optional<WitnessedTask> named(String id) {
+        Optional<WitnessedTask> named =
+                all().filter(found -> found.task().id().value().equals(id)).findFirst();
+        // A rollout names the replacement of a failed task if the task history has dropped that task.
+        return named.filter(found -> replacesFailure(found.task()))
+                .flatMap(replacement -> all().filter(found -> isFailureBefore(found.task(), replacement.task()))
+                        .max(BY_AGE))
+                .or(() -> named);
+    }
+
+    private static boolean replacesFailure(Task task) {
+        return task.alive() && task.attempts().early() > 0 && !isFailing(task);
+    }
+
+    private static boolean isFailureBefore(Task task, Task replacement) {
+        return task.phase().failure()
+                && task.spec().equals(replacement.spec())
+                && task.slot().equals(replacement.slot());
+    }
+
+    /** The latest failure of the version whose rollout has stopped. */
+    Optional<WitnessedTask> latestFailure(ServiceState service) {
+        return all().filter(found -> found.service().name().equals(service.name())
+                        && isFailing(found.task())
+                        && belongsToStoppedRollout(found, service.service()))
+                .max(BY_AGE);
+    }
+
+    private boolean belongsToStoppedRollout(WitnessedTask found, Service service) {
+        boolean current = found.task().version().equals(service.version());
+        if (service.progress() instanceof Progress.Paused) {
+            return current;
+        }
+        return !current || (facts.witnessed().contains(found) && isNew(found.task()) && !belongsToRollback(found));
+    }
+
+    /** The first task of the awaited release that was seen to fail during a rollout. */
+    Optional<WitnessedTask> firstWitnessed() {
+        return facts.witnessed().stream()
+                .filter(found -> isFailing(found.task())
+                        && isNew(found.task())
+                        && !belongsToRollback(found)
+                        && !(found.service().service().progress() instanceof Progress.Settled))
+                .findFirst();
+    }
+
+    /** The latest failure in a slot that does not serve the current version yet. */
+    Optional<WitnessedTask> stillFailing() {
+        return existing()
+                .filter(found -> isFailing(found.task())
+                        && found.task()
+                                .version()
+                                .equals(found.service().service().version())
+                        && !hasRecovered(found))
+                .max(BY_AGE);
+    }
+
+    private static boolean hasRecovered(WitnessedTask failed) {
+        return failed.service().tasks().stream()
+                .anyMatch(task -> task.slot().equals(failed.task().slot())
+                        && task.creationOrder().compareTo(failed.task().creationOrder()) > 0
+                        && (task.serving() instanceof Serving.In || task.phase() == Phase.COMPLETE));
+    }
+
+    private static boolean belongsToRollback(WitnessedTask found) {
+        Service service = found.service().service();
+        return Rollbacks.direction(service).equals(Optional.of(Progress.Direction.BACK))
+                && found.task().version().equals(service.version());
+    }
+
+    private boolean isNew(Task task) {
+        return task.creationOrder().revision().compareTo(facts.expected().revision()) >= 0;
+    }
+
+    private static boolean isFailing(Task task) {
+        return task.phase().failure()
+                || task.status().unhealthy()
+                || (task.phase() == Phase.STARTING
+                        && task.status().activity().failedCheck().isPresent());
+    }
+
+    /** What was witnessed comes first, because a rollback clears the error of a task that it stops. */
+    private Stream<WitnessedTask> all() {
+        return Stream.concat(facts.witnessed().stream(), existing());
+    }
+
+    private Stream<WitnessedTask> existing() {
+        return facts.status().services().stream()
+                .flatMap(service -> service.tasks().stream().map(task -> new WitnessedTask(service, task)));
+    }
+}

@@ -1,0 +1,42 @@
+package io.stackctl.report;
+
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.rollout.SlotHealth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What a failed release has left behind that its cause does not show. */
+final class ReleaseNotes {
+    private ReleaseNotes() {}
+
+    static List<String> of(ReleaseFacts facts, FailureCause cause) {
+        StackStatus status = facts.status();
+        var notes = new ArrayList<String>();
+        if (status.stackRevision() > facts.expected().stackRevision()) {
+            status.rollbackReason()
+                    .flatMap(LegacyText::remainingData)
+                    .map(TaskDescriptions::oneLine)
+                    .ifPresent(notes::add);
+        }
+        Optional<Task> inBrokenSlot = cause.task().filter(task -> SlotHealth.inheritsFailures(task.attempts()));
+        for (ServiceState service : status.services()) {
+            if (inBrokenSlot
+                    .filter(failed -> LastServingTask.wasKept(status, service, failed))
+                    .isPresent()) {
+                notes.add(keptTask(service, facts.scope()));
+            }
+        }
+        return notes;
+    }
+
+    private static String keptTask(ServiceState service, ReleaseFacts.Scope scope) {
+        return "The last serving task of " + service.name()
+                + " was kept, because the new version failed in a replica that was already failing."
+                + " Repair that replica or add one. To replace the task at the risk of an outage, "
+                + (scope == ReleaseFacts.Scope.STACK
+                        ? "deploy with --on-failure keep"
+                        : "update with --update-failure-action continue");
+    }
+}

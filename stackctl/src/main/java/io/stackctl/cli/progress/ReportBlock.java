@@ -1,0 +1,96 @@
+package io.stackctl.cli.progress;
+
+import io.stackctl.report.FailureCause;
+import io.stackctl.report.NextStep;
+import io.stackctl.report.ReleaseReport;
+import io.stackctl.report.ServingReplicas;
+import io.stackctl.report.TaskDescriptions;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Renders a report as the indented lines below a headline. */
+public final class ReportBlock {
+    private static final int QUOTED_LINES = 3;
+    private static final int MAX_ENTRIES = 5;
+
+    /** Services with all their replicas are listed only up to this line, so that the block stays short. */
+    private static final int MAX_COMPLETE_SERVICES = 3;
+
+    private ReportBlock() {}
+
+    /** {@code log} is the end of the failed task's log. A failing health check's output takes its place. */
+    public static List<String> lines(ReleaseReport report, List<String> log) {
+        return render(
+                report,
+                report.cause()
+                        .map(cause -> quoted(cause.checkOutput().isEmpty() ? log : cause.checkOutput()))
+                        .orElse(List.of()));
+    }
+
+    /** Leaves out what containers have written. */
+    public static List<String> withoutOutput(ReleaseReport report) {
+        return render(report, List.of());
+    }
+
+    private static List<String> render(ReleaseReport report, List<String> quoted) {
+        var cause = new ArrayList<String>();
+        report.cause().map(FailureCause::summary).ifPresent(cause::add);
+        cause.addAll(quoted);
+        var lines = new ArrayList<String>();
+        add(lines, "Cause:", cause);
+        add(
+                lines,
+                "Also:",
+                limited(report.otherCauses().stream().map(FailureCause::summary).toList()));
+        add(
+                lines,
+                "Rollback:",
+                report.rollbackFailure().map(FailureCause::summary).stream().toList());
+        add(lines, "Waiting:", limited(report.waits()));
+        add(lines, "Serving:", serving(report.serving()));
+        add(lines, "Note:", report.notes());
+        add(lines, "Next:", report.next().stream().map(NextStep::text).toList());
+        return lines;
+    }
+
+    private static List<String> quoted(List<String> output) {
+        List<String> lines = output.stream()
+                .map(TaskDescriptions::oneLine)
+                .filter(line -> !line.isEmpty())
+                .toList();
+        return lines.stream()
+                .skip(Math.max(0, lines.size() - QUOTED_LINES))
+                .map("| "::concat)
+                .toList();
+    }
+
+    /** A service that lacks replicas is never left out. */
+    private static List<String> serving(List<ServingReplicas> services) {
+        long incomplete =
+                services.stream().filter(service -> !service.isComplete()).count();
+        long shown = Math.max(incomplete, MAX_COMPLETE_SERVICES);
+        long others = services.size() - shown;
+        if (others <= 1) {
+            return services.stream().map(ServingReplicas::text).toList();
+        }
+        var lines = new ArrayList<>(
+                services.stream().limit(shown).map(ServingReplicas::text).toList());
+        lines.add(others + " other services, with all their replicas");
+        return lines;
+    }
+
+    private static List<String> limited(List<String> entries) {
+        if (entries.size() <= MAX_ENTRIES) {
+            return entries;
+        }
+        var lines = new ArrayList<>(entries.subList(0, MAX_ENTRIES));
+        lines.add("and " + (entries.size() - MAX_ENTRIES) + " more");
+        return lines;
+    }
+
+    private static void add(List<String> lines, String label, List<String> entries) {
+        for (int index = 0; index < entries.size(); index++) {
+            lines.add("  %-10s%s".formatted(index == 0 ? label : "", entries.get(index)));
+        }
+    }
+}

@@ -1,0 +1,205 @@
+package io.stackctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.GlobalOptions;
+import io.stackctl.cli.framework.Terminal;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.node.control.api.SimulatedManager;
+import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.engine.World;
+import io.stackctl.simulation.operator.OperatorScenario;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares the whole output of deploys to a simulated cluster with the files in {@code transcripts}, so that a change
+ * of wording shows in review. {@code -Dgolden.update=true} regenerates them.
+ */
+@Timeout(60)
+class TranscriptsTest {
+    private static final Path TRANSCRIPTS = Path.of("src", "test", "resources", "transcripts");
+    private static final String ROLL_BACK = "--on-failure=rollback";
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private final World world = new World(1, new Coverage(), List.of(), false);
+    private SimulatedManager manager;
+
+    @BeforeEach
+    void start() throws IOException {
+        world.calm = true;
+        OperatorScenario.formCluster(world, 0, world.state.settings().taskHistory());
+        for (String name : List.of("m1", "m2")) {
+            world.add(OperatorScenario.upgraded(NodeBuilder.node(name, 1L << 34, Instant.EPOCH)));
+        }
+        world.settle(Duration.ofSeconds(5));
+        manager = new SimulatedManager(world);
+        manager.writeLog("cannot read /etc/app.conf");
+    }
+
+    @AfterEach
+    void stop() {
+        manager.close();
+    }
+
+    @Test
+    void aFirstDeploy() throws IOException {
+        assertTranscript("first-deploy", deploy(0, web(1, "good", 3)));
+    }
+
+    @Test
+    void anUpdate() throws IOException {
+        deploy(0, web(1, "good", 3));
+        assertTranscript("update", deploy(0, web(2, "good", 3)));
+    }
+
+    @Test
+    void noChange() throws IOException {
+        deploy(0, web(1, "good", 3));
+        assertTranscript("no-change", deploy(0, web(1, "good", 3)));
+    }
+
+    @Test
+    void aCrashIsRolledBack() throws IOException {
+        deploy(0, web(1, "good", 3));
+        deploy(0, web(2, "good", 3));
+        assertTranscript("crash-rolled-back", deploy(3, web(3, "broken", 3), ROLL_BACK));
+    }
+
+    @Test
+    void aCrashPausesTheUpdateWhileOtherReplicasServe() throws IOException {
+        deploy(0, web(1, "good", 3));
+        assertTranscript("crash-paused", deploy(4, web(2, "broken", 3)));
+    }
+
+    @Test
+    void aCrashOfTheOnlyReplicaLeavesTheServiceDown() throws IOException {
+        deploy(0, web(1, "good", 1));
+        assertTranscript("crash-down", deploy(4, web(2, "broken", 1)));
+    }
+
+    @Test
+    void aFailingHealthCheck() throws IOException {
+        String check = "    healthcheck: {test: curl -f localhost}\n";
+        deploy(0, web(1, "good", 2) + check);
+        manager.writeLog("listening on port 80");
+        assertTranscript("failing-health-check", deploy(3, web(2, SimulatedManager.UNHEALTHY, 2) + check, ROLL_BACK));
+    }
+
+    @Test
+    void aMissingImageInAFirstDeploy() throws IOException {
+        assertTranscript("missing-image", deploy(4, web(1, "missing", 1)));
+    }
+
+    @Test
+    void aFailedMigration() throws IOException {
+        deploy(0, web(1, "good", 3));
+        manager.writeLog("applying 0042_orders.sql", "ERROR: column \"total\" does not exist");
+        assertTranscript("failed-migration", deploy(3, web(2, "good", 3) + "    x-pre-deploy: [behave, broken]\n"));
+    }
+
+    @Test
+    void aFailedRollback() throws IOException {
+        deploy(0, web(1, "good", 1));
+        world.agents.keySet().forEach(node -> world.nodeBehaviors.put(node, "broken"));
+        assertTranscript("failed-rollback", deploy(4, web(2, "good", 1), ROLL_BACK));
+    }
+
+    @Test
+    void aTimeout() throws IOException {
+        deploy(0, web(1, "good", 3));
+        manager.sendOnlyLastStatus();
+        String transcript = deploy(5, web(2, "hanging", 3), "--timeout=1ms");
+        // These durations include the real time that the command has taken.
+        assertTranscript("timeout", transcript.replaceAll("(fails in|  timeout) \\d[\\w.]*", "$1 TIME"));
+    }
+
+    @Test
+    void aServiceKeepsCrashingBesideAnUpdate() throws IOException {
+        String worker =
+                "  worker: {image: 'shop/worker:1', command: [behave, late], deploy: {update_config: {monitor: 1ms}}}\n";
+        deploy(0, web(1, "good", 1) + worker, "--detach");
+        world.settle(Duration.ofMinutes(3));
+        assertTranscript("crash-loop", deploy(4, web(2, "good", 1) + worker));
+    }
+
+    @Test
+    void aServiceThatWasNotChangedHasNoNode() throws IOException {
+        String db =
+                "  db: {image: 'shop/db:1', command: [behave, good], deploy: {placement: {constraints: [node.hostname==m2]}}}\n";
+        deploy(0, web(1, "good", 1) + db);
+        Node node = world.state.nodes().get(new NodeId("m2")).orElseThrow();
+        world.leader.request(new Change.PutNode(node.with(Node.Availability.DRAIN, world.now)));
+        world.settle(Duration.ofMinutes(10));
+        assertTranscript("degraded", deploy(4, web(2, "good", 1) + db));
+    }
+
+    private static String web(int version, String behavior, int replicas) {
+        return """
+                services:
+                  web:
+                    image: shop/web:%d
+                    command: [behave, %s]
+                    deploy: {replicas: %d}
+                """.formatted(version, behavior, replicas);
+    }
+
+    private String deploy(int expectedCode, String file, String... options) throws IOException {
+        Path path = Files.writeString(directory.resolve("shop.yml"), file);
+        var arguments = new ArrayList<>(List.of("deploy", "--resolve-image=never", "-c", path.toString()));
+        arguments.addAll(List.of(options));
+        arguments.add("shop");
+        var output = new ByteArrayOutputStream();
+        var stream = new PrintStream(output, true, StandardCharsets.UTF_8);
+        var context = new CommandContext(
+                new Terminal(stream, stream, InputStream.nullInputStream(), false, false),
+                Map.of(
+                        "USER",
+                        "tester",
+                        "STACKCTL_CONFIG",
+                        directory.resolve("config").toString()),
+                InstantSource.fixed(Instant.EPOCH),
+                _ -> ClusterClient.over(manager.channel()),
+                new GlobalOptions());
+        int code = Stackctl.run(context, arguments.toArray(String[]::new));
+        String transcript =
+                "$ stackctl " + String.join(" ", arguments) + "\n" + output.toString(StandardCharsets.UTF_8);
+        assertThat(code).as(transcript).isEqualTo(expectedCode);
+        return transcript
+                        .replace(path.toString(), "shop.yml")
+                        .replaceAll("(converged in|waiting up to) \\d[\\w.]*", "$1 TIME")
+                + "(exit code " + code + ")\n";
+    }
+
+    private static void assertTranscript(String name, String transcript) throws IOException {
+        Path file = TRANSCRIPTS.resolve(name + ".txt");
+        if (Boolean.getBoolean("golden.update")) {
+            Files.createDirectories(TRANSCRIPTS);
+            Files.writeString(file, transcript);
+        }
+        assertThat(transcript).isEqualTo(Files.readString(file));
+    }
+}
