@@ -34,6 +34,10 @@ public final class BackupSchedule {
     private static final Duration MIN_DEPLOY_BACKUP_INTERVAL = Duration.ofMinutes(5);
 
     private static final Duration DEPLOY_GRACE = Duration.ofMinutes(10);
+
+    /** A smaller correction of the clock only delays the next backup, so that none is repeated. */
+    private static final Duration MAX_CLOCK_SETBACK = Duration.ofHours(1);
+
     private static final int MAX_ERROR_LENGTH = 500;
     private static final int MAX_CHANGES_PER_TRANSACTION = 500;
 
@@ -98,13 +102,16 @@ public final class BackupSchedule {
         var lastSuccess = existing.flatMap(BackupStatus::lastSuccess);
         var due = existing.filter(status -> status.schedule().equals(job.schedule()))
                 .flatMap(BackupStatus::due)
+                .filter(at -> !isTooFarAhead(job, at, now))
                 .or(() -> subject.kind() == Kind.CLUSTER || job.source().hasInvalidLabel()
                         ? Optional.of(now)
-                        : job.next(lastSuccess.orElse(now)).map(at -> at.isBefore(now) ? now : at));
+                        : job.next(lastSuccess.filter(now::isAfter).orElse(now))
+                                .map(at -> at.isBefore(now) ? now : at));
         // A missing repository is reported without attempting a backup, as a failure with a count of 0.
         var missing = job.repositoryProblem(state);
         var failure = existing.flatMap(BackupStatus::failure)
                 .filter(last -> due.isPresent() && (last.count() == 0) == missing.isPresent())
+                .map(last -> withPlausibleTime(last, now))
                 .or(() -> missing.map(reason -> new BackupStatus.Failure(now, 0, reason)));
         var stack = state.volumes()
                 .get(subject.name())
@@ -112,6 +119,19 @@ public final class BackupSchedule {
                 .filter(job.source().stacks()::contains)
                 .orElse(job.source().stacks().getFirst());
         return new BackupStatus(job.repository(), subject, stack, job.schedule(), due, lastSuccess, failure);
+    }
+
+    /** Whether the time was computed by a clock that was ahead. Waiting for it could suspend the job for years. */
+    private static boolean isTooFarAhead(BackupJob job, Instant due, Instant now) {
+        Instant latest = now.plus(MAX_CLOCK_SETBACK);
+        return due.isAfter(latest) && due.isAfter(job.next(latest).orElse(latest));
+    }
+
+    /** The retry is timed from the failure, which must therefore not lie in the future. */
+    private static BackupStatus.Failure withPlausibleTime(BackupStatus.Failure failure, Instant now) {
+        return failure.at().isAfter(now.plus(MAX_CLOCK_SETBACK))
+                ? new BackupStatus.Failure(now, failure.count(), failure.error())
+                : failure;
     }
 
     /** The jobs to run now, longest waiting first. A job that missed several scheduled times runs once. */

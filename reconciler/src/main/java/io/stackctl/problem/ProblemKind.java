@@ -12,6 +12,7 @@ public enum ProblemKind {
     DEPLOY_FAILED(Category.WORKLOAD, 8),
     CRASH_LOOP(Category.WORKLOAD, 8),
     JOB_FAILED(Category.WORKLOAD, 8),
+    JOB_OVERDUE(Category.WORKLOAD, 12),
     SERVICE_DOWN(Category.WORKLOAD, 9),
     SERVICE_DEGRADED(Category.WORKLOAD, 9),
     VOLUME_WAIT(Category.WORKLOAD, 9),

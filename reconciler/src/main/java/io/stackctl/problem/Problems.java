@@ -58,6 +58,7 @@ public final class Problems {
             TaskProblems.find(state, now, service, found);
             return found.unresolved.size() == before;
         });
+        OverdueRuns.find(state, now, wallTime, found);
         BackupProblems.find(state, wallTime, found);
         return found;
     }
@@ -146,6 +147,11 @@ public final class Problems {
     void add(Problem problem) {
         unresolved.add(problem.key());
         active.add(problem);
+    }
+
+    boolean isActive(ProblemKind kind, String id) {
+        return active.stream()
+                .anyMatch(problem -> problem.kind() == kind && problem.id().equals(id));
     }
 
     /** Adds a problem that no other role may see, whichever stacks it has. */

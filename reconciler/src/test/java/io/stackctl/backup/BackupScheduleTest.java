@@ -85,6 +85,53 @@ class BackupScheduleTest {
     }
 
     @Test
+    void everyKindOfWorkIsAProblemIfItHangs() {
+        repository("offsite", Optional.of("schedule=@hourly"));
+        deploy(Map.of());
+
+        assertThat(Problems.of(state, at(2 * 24 * 60)).active())
+                .filteredOn(problem -> problem.message().contains("is overdue"))
+                .extracting(Problem::id)
+                .containsExactlyInAnyOrderElementsOf(
+                        state.backupStatuses().values().map(BackupStatus::key).toList());
+    }
+
+    @Test
+    void everyKindOfWorkContinuesAfterItRanUnderAWrongClock() {
+        repository("offsite", Optional.of("schedule=@hourly"));
+        deploy(Map.of());
+        ClusterState before = state;
+        List<BackupJob> jobs = BackupJob.all(state);
+        assertThat(jobs).hasSizeGreaterThanOrEqualTo(3);
+
+        for (int days : List.of(3650, -3650)) {
+            for (Optional<String> error : List.of(Optional.<String>empty(), Optional.of("exit code 1"))) {
+                Instant wrong = START.plus(Duration.ofDays(days));
+                state = before;
+                for (BackupJob job : jobs) {
+                    state = state.with(BackupSchedule.recordResult(state, job, wrong, wrong, error));
+                }
+                state = state.with(BackupSchedule.updates(state, jobs, at(1)));
+
+                assertThat(BackupSchedule.updates(state, jobs, at(2))).isEmpty();
+                assertThat(BackupSchedule.due(state, jobs, at(24 * 60)))
+                        .as("%s days, %s", days, error)
+                        .containsExactlyInAnyOrderElementsOf(jobs);
+            }
+        }
+    }
+
+    @Test
+    void aSmallCorrectionOfTheClockRepeatsNoBackup() {
+        repository("offsite", Optional.of("schedule=@hourly"));
+        deploy(Map.of());
+        finish(30, Optional.empty());
+
+        state = state.with(BackupSchedule.updates(state, BackupJob.all(state), at(25)));
+        assertThat(due(31)).isEmpty();
+    }
+
+    @Test
     void aFailureIsRetriedWithGrowingDelaysAndReportedWithoutTheCommandsOutput() {
         repository("offsite", Optional.of("schedule=@hourly"));
         deploy(Map.of());
@@ -578,8 +625,12 @@ class BackupScheduleTest {
     }
 
     private void apply(List<Change> changes) {
+        apply(changes, START);
+    }
+
+    private void apply(List<Change> changes, Instant now) {
         state = state.with(changes);
-        state = state.with(BackupSchedule.updates(state, BackupJob.all(state), START));
+        state = state.with(BackupSchedule.updates(state, BackupJob.all(state), now));
     }
 
     private void reportAsShared(String node, String... volumes) {
@@ -651,7 +702,7 @@ class BackupScheduleTest {
     }
 
     private void finish(int minute, Optional<String> error) {
-        apply(BackupSchedule.recordResult(state, due(minute).getFirst(), at(minute), at(minute), error));
+        apply(BackupSchedule.recordResult(state, due(minute).getFirst(), at(minute), at(minute), error), at(minute));
     }
 
     private List<String> problems(int minute) {

@@ -86,6 +86,14 @@ class StandbyDecisionsTest {
     }
 
     @Test
+    void aCopyThatHangsIsAProblemOnceTheStandbyIsStale() {
+        assertThat(Problems.of(state, START.plusSeconds(300)).active())
+                .noneMatch(problem -> problem.message().contains("stale standby"));
+        assertThat(Problems.of(state, START.plusSeconds(301)).active())
+                .anyMatch(problem -> problem.message().contains("stale standby"));
+    }
+
+    @Test
     void aFailedCopyKeepsItsDataAndIsRetriedAfterADelay() {
         store(StandbyState.EMPTY.withFailure(
                 Optional.of(new StandbyState.Failure(StandbyState.Step.COPY, "b", START, 2, "disk full"))));

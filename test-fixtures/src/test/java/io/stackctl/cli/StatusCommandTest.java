@@ -10,8 +10,13 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Due;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.copy.TaskCopy;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.wire.StaleRead;
@@ -19,6 +24,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,6 +124,42 @@ class StatusCommandTest {
         assertThat(run(code, "status --stale shop").out()).contains("deploy-failed shop");
         deploy("app:2", "-d shop");
         assertOutcome(0, "converged");
+    }
+
+    @Test
+    void aHungRunQualifiesConvergedAndKeepsTheExitCode() throws Exception {
+        Path file = Files.writeString(directory.resolve("stack.yml"), """
+                services:
+                  job: {image: "app:1", x-schedule: "@yearly", deploy: {mode: replicated-job}}
+                """);
+        run(0, "deploy --resolve-image never -c " + file + " shop");
+        Service job = Await.value(
+                "the job is scheduled",
+                LIMIT,
+                () -> cluster.state()
+                        .services()
+                        .values()
+                        .filter(service -> service.due().isPresent())
+                        .findFirst());
+        cluster.commitElsewhere(new Change.PutService(
+                job.due(job.due().map(due -> new Due(Instant.EPOCH, due.cronWithZone())))));
+        Task task = Await.value(
+                "the run has started",
+                LIMIT,
+                () -> cluster.state()
+                        .tasks()
+                        .values()
+                        .filter(each -> each.phase() == Phase.RUNNING)
+                        .findFirst());
+        assertThat(run(0, "status shop").out()).startsWith("shop: converged\n");
+
+        Instant longAgo = task.createdAt().minus(Duration.ofDays(400));
+        cluster.commitElsewhere(
+                new Change.PutTask(TaskCopy.of(task).createdAt(longAgo).build()));
+        assertThat(run(0, "status shop").out())
+                .startsWith("shop: converged (scheduled work needs attention)\n")
+                .contains("job-overdue shop_job: run 1 is still active, so later runs are skipped");
+        assertThat(run(0, "status --format {{.State}} shop").out()).isEqualTo("converged\n");
     }
 
     private String onTerminal(String line) {

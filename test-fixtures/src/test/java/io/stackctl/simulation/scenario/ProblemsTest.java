@@ -204,6 +204,21 @@ class ProblemsTest {
     }
 
     @Test
+    void aHungRunIsReportedOnceAndEndsWithARunThatSucceedsInTime() {
+        put(job("hanging:1"));
+        world.settle(Duration.ofMinutes(3));
+        world.leader.change();
+        world.settle(Duration.ofMinutes(2));
+        assertThat(sent("job-overdue")).containsExactly("firing backup");
+        assertThat(lastMessage()).startsWith("run 1 is still active, so later runs are skipped");
+
+        put(job("batch:2")
+                .withSchedule(Optional.of(new Schedule(EveryMinute.CRON, "UTC", Schedule.Overlap.REPLACE, 1))));
+        world.settle(Duration.ofMinutes(3));
+        assertThat(sent("job-overdue")).containsExactly("firing backup", "resolved backup");
+    }
+
+    @Test
     void aServiceWithoutANodeIsReportedOnceAcrossALeaderChange() {
 
         put(SpecBuilder.service("agent").image("good:1").mode(new Mode.Global()).build());

@@ -9,6 +9,10 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.problem.HealthyServices;
+import io.stackctl.problem.Problem;
+import io.stackctl.problem.ProblemKind;
+import io.stackctl.problem.Problems;
 import io.stackctl.simulation.engine.EveryMinute;
 import io.stackctl.simulation.engine.Requests;
 import io.stackctl.simulation.engine.World;
@@ -133,6 +137,54 @@ class ScheduleTest {
         until("00:00:50");
         assertThat(numbers()).containsExactly(1);
         assertThat(service().due().map(Due::at)).contains(Instant.parse("1970-01-01T00:11:00Z"));
+    }
+
+    @Test
+    void aHungRunIsOverdueFromTheFirstSkippedRunWhateverTheWallClockSays() {
+        deploy(backup("hanging:1", Overlap.SKIP));
+        var offsets = List.of(Duration.ZERO, Duration.ofDays(3650), Duration.ofDays(-3650), Duration.ofSeconds(-20));
+        until("00:01:55");
+        assertThat(offsets).allSatisfy(offset -> assertThat(overdue(offset)).isEmpty());
+        until("00:02:05");
+        assertThat(offsets)
+                .allSatisfy(offset -> assertThat(overdue(offset))
+                        .containsExactly("run 1 is still active, so later runs are skipped"));
+        requests.operate(service(), Operation.STOP);
+        until("00:02:30");
+        assertThat(overdue(Duration.ZERO)).isEmpty();
+    }
+
+    @Test
+    void runsThatAreAlwaysReplacedAreOverdue() {
+        deploy(backup("hanging:1", Overlap.REPLACE));
+        until("00:09:30");
+        assertThat(overdue(Duration.ZERO)).singleElement().asString().contains("was replaced");
+    }
+
+    @Test
+    void overlappingRunsAreOverdueOnlyAfterAnHourWithoutASuccess() {
+        deploy(backup("hanging:1", Overlap.ALLOW));
+        until("00:05:30");
+        assertThat(overdue(Duration.ZERO)).isEmpty();
+        assertThat(Problems.of(world.state, world.now.plus(Duration.ofHours(1))).active())
+                .extracting(Problem::kind)
+                .contains(ProblemKind.JOB_OVERDUE);
+    }
+
+    @Test
+    void runsThatFinishAreNotOverdue() {
+        deploy(backup("batch:1", Overlap.SKIP));
+        for (var time : List.of("00:01:01", "00:02:01", "00:02:30", "00:03:01")) {
+            until(time);
+            assertThat(overdue(Duration.ZERO)).isEmpty();
+        }
+    }
+
+    private List<String> overdue(Duration wallOffset) {
+        return Problems.of(world.state, world.now, world.now.plus(wallOffset), new HealthyServices()).active().stream()
+                .filter(problem -> problem.kind() == ProblemKind.JOB_OVERDUE)
+                .map(Problem::message)
+                .toList();
     }
 
     private void deploy(ServiceSpec spec) {

@@ -12,7 +12,6 @@ import io.stackctl.node.volume.manager.ReservationTable.Reservation;
 import io.stackctl.standby.StandbyWork;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -72,7 +71,8 @@ final class StandbyScheduler {
     private void startDueWork(LeaderTerm term) {
         var jobs = new StandbyJobs(publisher, loop, nodes, term);
         ClusterState state = publisher.state();
-        Instant now = Collections.max(List.of(Instant.now(), state.at()));
+        // Copies are stamped with this clock. By a wall clock that was set back, none would become due.
+        Instant now = loop.leaderTime().orElseGet(state::at);
         for (var job : installs.update(StandbyWork.dueInstalls(state))) {
             installs.tryStart(
                     job,

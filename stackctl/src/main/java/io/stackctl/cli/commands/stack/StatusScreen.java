@@ -112,13 +112,25 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
 
     private String headline() {
         StackReport.State state = report.state();
-        String label = state.label().replace('-', ' ') + (state == StackReport.State.CONVERGING ? course() : "");
+        String label = state.label().replace('-', ' ') + remark(state);
         String code = switch (state) {
             case QUARANTINED, FAILED, DEGRADED -> "31";
             case ROLLED_BACK, PAUSED, CONVERGING, CANARY, STOPPED -> "33";
-            case CONVERGED -> "32";
+            case CONVERGED -> hasStalledSchedule() ? "33" : "32";
         };
         return report.status().name() + ": " + (color ? "\u001b[" + code + "m" + label + "\u001b[0m" : label) + "\n";
+    }
+
+    private String remark(StackReport.State state) {
+        if (state == StackReport.State.CONVERGING) {
+            return course();
+        }
+        return state == StackReport.State.CONVERGED && hasStalledSchedule() ? " (scheduled work needs attention)" : "";
+    }
+
+    private boolean hasStalledSchedule() {
+        var kinds = List.of(ProblemKind.JOB_OVERDUE, ProblemKind.JOB_FAILED, ProblemKind.BACKUP, ProblemKind.STANDBY);
+        return report.problems().stream().map(Problem::kind).anyMatch(kinds::contains);
     }
 
     /** Keeps "converging" from contradicting a failure that is listed below it. */
