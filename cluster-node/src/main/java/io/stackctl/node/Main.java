@@ -5,6 +5,7 @@ import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.supervision.HeapKeeper;
 import io.stackctl.node.supervision.LogFile;
+import io.stackctl.node.supervision.RaftLogFilter;
 import io.stackctl.node.supervision.SystemState;
 import io.stackctl.wire.PastedSecrets;
 import java.io.IOException;
@@ -70,6 +71,7 @@ public final class Main {
         var log = LoggerFactory.getLogger(Main.class);
         PROTOBUF_LOG.setLevel(Level.SEVERE);
         LogFile.of(Path.of("/proc/self")).ifPresent(LogFile::start);
+        RaftLogFilter.install();
         FatalExit fatal = (cause, failure) -> halt(log, cause, failure);
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, failure) -> halt(log, "thread " + thread.getName() + " failed", failure));

@@ -27,6 +27,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /*
  * jraft checks connections while holding its node's lock, and pings a peer synchronously if there is no connection. So
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 /** Sends one Raft node's calls to its peers. */
 final class PeerClient implements RpcClient {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
+
+    private final PeerOutages outages = new PeerOutages(LOG::info);
     private final TransportOptions options;
     private final String self;
     private final PeerChannels channels;
@@ -212,6 +217,7 @@ final class PeerClient implements RpcClient {
     }
 
     private void watch(Endpoint peer, ManagedChannel channel, ConnectivityState state) {
+        outages.observe(peer.getIp(), state);
         channel.notifyWhenStateChanged(state, () -> {
             var newState = channel.getState(false);
             if (newState == ConnectivityState.SHUTDOWN || closed) {
