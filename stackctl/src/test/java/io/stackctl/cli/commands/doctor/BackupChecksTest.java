@@ -61,6 +61,19 @@ class BackupChecksTest {
         assertThat(findings(BackupOverview.NONE, Instant.EPOCH)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"no-repository, WARN, shop_data", "excluded, OK, not in use"})
+    void aVolumeWithoutARepositoryIsNamedUnlessItIsExcluded(String reason, Finding.Level level, String text) {
+        var gap = new BackupOverview.Gap("shop_data", "shop", List.of("shop_db"), List.of(), reason, "");
+        var coverage = new BackupOverview.Coverage(List.of(gap), Map.of());
+        var backups = new BackupOverview(List.of(), List.of(), List.of(), Optional.of(coverage));
+
+        assertThat(findings(backups, Instant.EPOCH)).singleElement().satisfies(finding -> {
+            assertThat(finding.level()).isEqualTo(level);
+            assertThat(finding.text()).contains(text);
+        });
+    }
+
     private static List<Finding> findings(BackupOverview backups, Instant now) {
         var noTasks = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
         List<Problem> problems = ListedProblems.of(List.of(), noTasks, backups, now);
