@@ -14,6 +14,9 @@ public final class ProblemLimits {
     /** The same during a rollout, for a task that is pulling its image, starting, or waiting for a dependency. */
     static final Duration ROLLOUT_GRACE = Duration.ofMinutes(5);
 
+    /** How long tasks may start, and standbys may catch up, after a reboot until webhooks are notified. */
+    static final Duration START_AFTER_REBOOT = Duration.ofMinutes(5);
+
     /** How long a failover to a standby is listed, unless the old copy is removed earlier. */
     static final Duration FAILOVER_NOTICE = Duration.ofHours(1);
 

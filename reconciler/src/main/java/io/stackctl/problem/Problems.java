@@ -24,6 +24,7 @@ public final class Problems {
     private final int format;
     private final List<Problem> active = new ArrayList<>();
     private final SortedSet<String> unresolved = new TreeSet<>();
+    private final SortedSet<String> expected = new TreeSet<>();
     private final SortedSet<String> adminOnly = new TreeSet<>();
     private final SortedSet<ProblemKind> undecided = new TreeSet<>();
 
@@ -40,6 +41,7 @@ public final class Problems {
         Problems found = ofListedObjects(state, now, wallTime, cache);
         VolumeProblems.find(state, found);
         StandbyProblems.find(state, now, found);
+        found.active.replaceAll(new Reboots(state, now)::escalateIfOverdue);
         BackupProblems.findUncovered(state, found);
         return found;
     }
@@ -53,7 +55,7 @@ public final class Problems {
         DeployProblems.find(state, found);
         cache.checkOthers(state, service -> {
             int before = found.unresolved.size();
-            VolumeProblems.findWaits(state, service, found);
+            VolumeProblems.findWaits(state, now, service, found);
             ForeignWriterProblems.find(state, service, found);
             TaskProblems.find(state, now, service, found);
             return found.unresolved.size() == before;
@@ -113,6 +115,7 @@ public final class Problems {
     List<ClusterProblem> forWebhooks() {
         return active.stream()
                 .filter(problem -> problem.kind().isKnownAt(format))
+                .filter(problem -> !expected.contains(problem.key()))
                 .map(Problem::forWebhook)
                 .toList();
     }
@@ -158,6 +161,11 @@ public final class Problems {
     void addForAdmins(Problem problem) {
         adminOnly.add(problem.key());
         add(problem);
+    }
+
+    /** Marks an effect of a reboot. It is listed, and stays open where it was notified, but is not notified now. */
+    void expect(ProblemKind kind, String id) {
+        expected.add(kind.key(id));
     }
 
     /** Does nothing unless the problem is active. */

@@ -33,11 +33,11 @@ import java.util.Optional;
 final class ReplicaProblems {
     /**
      * A slot that does not serve. It is {@code starting} if nothing is known to be wrong with its next task, and {@code lasting} if
-     * it gets no next task.
+     * it gets no next task. It is {@code expected} if a reboot explains it.
      */
-    private record Outage(Instant since, boolean starting, boolean lasting, String cause) {
+    private record Outage(Instant since, boolean starting, boolean lasting, boolean expected, String cause) {
         Outage(Instant since, boolean starting, String cause) {
-            this(since, starting, false, cause);
+            this(since, starting, false, false, cause);
         }
     }
 
@@ -74,7 +74,7 @@ final class ReplicaProblems {
         for (Place place : Place.all(state.tasks().of(service.id()))) {
             if (spec.schedule().isEmpty() && staysInterrupted(place)) {
                 wanted++;
-                outages.add(new Outage(place.newest().status().at(), false, true, describe(place.newest())));
+                outages.add(new Outage(place.newest().status().at(), false, true, false, describe(place.newest())));
             }
         }
         for (Task task : state.tasks().of(service.id())) {
@@ -105,7 +105,9 @@ final class ReplicaProblems {
         if (!slots.missing().isEmpty()) {
             outages.add(new Outage(lastSlotChange(), true, "a task has not been created"));
         } else if (wanted == 0 && spec.mode().onEachNode()) {
-            outages.add(new Outage(lastSlotChange(), false, "no available node meets its placement constraints"));
+            boolean expected = new Reboots(state, now).explainsLackOfNodes(service);
+            outages.add(new Outage(
+                    lastSlotChange(), false, false, expected, "no available node meets its placement constraints"));
         }
     }
 
@@ -123,7 +125,11 @@ final class ReplicaProblems {
             addAvailable(true);
         } else {
             outages.add(new Outage(
-                    unavailableSince(place, current), isStarting(current), staysInterrupted(place), describe(current)));
+                    unavailableSince(place, current),
+                    isStarting(current),
+                    staysInterrupted(place),
+                    new Reboots(state, now).explainsOutage(place),
+                    describe(current)));
         }
     }
 
@@ -159,6 +165,10 @@ final class ReplicaProblems {
         if (longest.isEmpty()) {
             return;
         }
+        if (outages.stream().filter(this::isOverdue).allMatch(Outage::expected)) {
+            found.expect(ProblemKind.SERVICE_DOWN, id);
+            found.expect(ProblemKind.SERVICE_DEGRADED, id);
+        }
         String count = wanted == 0 ? "" : available + " of " + wanted + " tasks available: ";
         found.add(new Problem(
                         available == 0 ? ProblemKind.SERVICE_DOWN : ProblemKind.SERVICE_DEGRADED,
@@ -180,8 +190,8 @@ final class ReplicaProblems {
         if (outage.starting() && available > 0 && stable == 0) {
             return false;
         }
-        boolean expected = outage.starting() && service.progress() instanceof Progress.Rolling;
-        return hasElapsed(outage.since(), expected ? ProblemLimits.ROLLOUT_GRACE : ProblemLimits.OUTAGE_GRACE);
+        boolean rollingOut = outage.starting() && service.progress() instanceof Progress.Rolling;
+        return hasElapsed(outage.since(), rollingOut ? ProblemLimits.ROLLOUT_GRACE : ProblemLimits.OUTAGE_GRACE);
     }
 
     private boolean isServing(Task task) {

@@ -46,6 +46,9 @@ final class StandbyProblems {
     }
 
     private void check(StandbyGroup group) {
+        if (new Reboots(state, now).explainsStandbyDefect(group)) {
+            found.expect(ProblemKind.STANDBY, group.name());
+        }
         if (group.isBusy()) {
             found.addUnresolved(ProblemKind.STANDBY, group.name());
         } else if (group.source().filter(this::isLost).isPresent()) {
@@ -207,6 +210,9 @@ final class StandbyProblems {
 
     /** {@code names} are those that the failover's old copies have now. */
     private void reportFailover(StandbyGroup group, String id, StandbyState.Failover failover, List<String> names) {
+        if (new Reboots(state, now).explainsFailover(failover)) {
+            found.expect(ProblemKind.VOLUME_FAILOVER, id);
+        }
         var from = new NodeId(failover.from());
         String renamed = group.names().containsAll(names) ? "" : "; the old copy is now " + String.join(", ", names);
         String read = failover.lossless() ? "" : StandbyText.readOldCopy(state, names, from) + "; ";

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.storage.SharedStorage;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -72,7 +73,7 @@ public final class VolumeProblems {
     }
 
     /** Reports each distinct reason once, for the first slot that has it. */
-    static void findWaits(ClusterState state, Service service, Problems found) {
+    static void findWaits(ClusterState state, Instant now, Service service, Problems found) {
         var waiting = new TreeMap<Slot, String>();
         for (Task task : state.tasks().of(service.id())) {
             task.volumeWait().ifPresent(reason -> waiting.put(task.slot(), reason));
@@ -83,6 +84,9 @@ public final class VolumeProblems {
             Advice advice = LegacyText.volumeWait(reason);
             // A wait without a remedy is a transfer in progress.
             if (advice.remedy().isPresent() && reported.add(reason)) {
+                if (new Reboots(state, now).explainsOutage(service, slot)) {
+                    found.expect(ProblemKind.VOLUME_WAIT, id);
+                }
                 found.add(new Problem(
                         ProblemKind.VOLUME_WAIT,
                         id,
