@@ -117,7 +117,8 @@ public final class ComposeLoader {
         environments = composition.environments();
         return merged.map(file -> Profiles.select(file, environment))
                 .map(file -> reading == Reading.PROJECT
-                        ? ProjectTranslator.apply(file, composition.context(directory(fileNames), environment))
+                        ? ProjectTranslator.apply(
+                                file, composition.context(directory(fileNames), environment), this::environmentAt)
                         : file)
                 .map(file -> AwaitedServices.apply(file, diagnostics));
     }

@@ -172,10 +172,14 @@ final class CrossCheck {
     }
 
     private void checkSize(String kind, FileObject object, Span span, int size, int limit) {
-        if (reading != Reading.DOCKER_STACK && (size == 0 || size >= limit)) {
+        boolean refused = size == 0 ? reading != Reading.PROJECT : size >= limit;
+        if (reading != Reading.DOCKER_STACK && refused) {
+            String remedy = size == 0
+                    ? "add content or remove the " + kind + "; only `--project` accepts an empty one"
+                    : "the limit is " + (limit - 1) + " bytes; put the file in an image or a volume";
             diagnostics.add(Diagnostic.at(
                             span, Code.INVALID_CONTENT_SIZE, kind + " `" + object.key() + "` has " + size + " bytes")
-                    .withLabel("the size must be 1 to " + (limit - 1) + " bytes"));
+                    .withLabel(remedy));
         }
     }
 

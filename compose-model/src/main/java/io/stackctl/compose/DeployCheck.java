@@ -211,7 +211,7 @@ final class DeployCheck {
     }
 
     private void checkPorts() {
-        Map<String, Span> published = new HashMap<>();
+        Map<String, Port> published = new HashMap<>();
         boolean dnsrr = deploy.endpointMode()
                 .filter(mode -> mode.value().equalsIgnoreCase("dnsrr"))
                 .isPresent();
@@ -232,12 +232,20 @@ final class DeployCheck {
             long number = port.published().orElse(0L);
             String protocol = port.protocol().map(Located::value).orElse("tcp");
             String key = number + "/" + protocol.toLowerCase(Locale.ROOT);
-            Optional<Span> earlier =
-                    number == 0 ? Optional.empty() : Optional.ofNullable(published.putIfAbsent(key, port.span()));
-            earlier.ifPresent(span -> diagnostics.add(
+            Optional<Port> earlier =
+                    number == 0 ? Optional.empty() : Optional.ofNullable(published.putIfAbsent(key, port));
+            earlier.ifPresent(first -> diagnostics.add(
                     Diagnostic.at(port.span(), Code.DUPLICATE_PORT, "port " + key + " is published twice")
-                            .withRelated(span, "first published here")));
+                            .withLabel(duplicatePortRemedy(first, port))
+                            .withRelated(first.span(), "first published here")));
         }
+    }
+
+    private static String duplicatePortRemedy(Port first, Port second) {
+        return first.hostAddress().equals(second.hostAddress())
+                ? "remove one entry, or give it a different published port"
+                : "a service can publish a port on one address or on all; give each address a different published port,"
+                        + " or keep one entry without an address, which opens the port on all addresses";
     }
 
     private void checkConnectionHoldTime(Port port, Located<Duration> time) {

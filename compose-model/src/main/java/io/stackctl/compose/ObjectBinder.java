@@ -50,22 +50,27 @@ final class ObjectBinder {
     }
 
     static FileObject fileObject(Yaml.Key key, ValueReader object, Function<Span, Environment> environment) {
-        Optional<Located<String>> variable = object.located("environment");
         return new FileObject(
                 key.name(),
                 key.span(),
                 object.flag("external"),
                 object.located("name"),
                 object.located("file"),
-                object.located("content")
-                        .or(() -> variable.flatMap(name -> environment
-                                .apply(name.span())
-                                .get(name.value())
-                                .map(text -> new Located<>(text, name.span())))),
-                variable,
+                content(object, environment),
+                object.located("environment"),
                 object.located("driver"),
                 object.pairs("driver_opts"),
                 object.pairs("labels"),
                 object.text("template_driver"));
+    }
+
+    /** Returns the inline content of a secret or config, or else the value of its variable. */
+    static Optional<Located<String>> content(ValueReader object, Function<Span, Environment> environment) {
+        return object.located("content")
+                .or(() -> object.located("environment")
+                        .flatMap(name -> environment
+                                .apply(name.span())
+                                .get(name.value())
+                                .map(text -> new Located<>(text, name.span()))));
     }
 }

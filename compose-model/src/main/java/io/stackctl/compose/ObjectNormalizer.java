@@ -2,6 +2,7 @@ package io.stackctl.compose;
 
 import static java.util.Map.entry;
 
+import io.stackctl.compose.model.Located;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.yaml.Yaml;
@@ -122,6 +123,14 @@ final class ObjectNormalizer {
         if (object.entries().containsKey("content") || object.entries().containsKey("environment")) {
             requireSingleSource(kind, key, object, context);
             return withExtensions(object, value);
+        }
+        Optional<Located<String>> emptyContent = ValueReader.of(mapping(value)).located("content");
+        if (file.isEmpty() && emptyContent.isPresent() && context.reading() != Reading.DOCKER_STACK) {
+            // Normalizing removes empty text, which would make this look like an object without any source.
+            return withExtensions(
+                    object.with(
+                            "content", Yaml.Scalar.text("", emptyContent.get().span())),
+                    value);
         }
         Yaml.Mapping resolved = file.map(Yaml.Entry::value)
                 .map(path -> object.with(

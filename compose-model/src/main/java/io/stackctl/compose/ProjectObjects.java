@@ -2,17 +2,21 @@ package io.stackctl.compose;
 
 import io.stackctl.diagnostic.Code;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Rewrites a project's top-level volumes, secrets and configs so that they behave as in docker compose. */
 final class ProjectObjects {
     private ProjectObjects() {}
 
-    static Yaml.Mapping apply(Yaml.Mapping file, Context context) {
-        Yaml.Mapping result = withoutUnused(withoutUnused(withoutUnused(file, "secrets"), "configs"), "volumes");
+    static Yaml.Mapping apply(Yaml.Mapping file, Context context, Function<Span, Environment> environment) {
+        Yaml.Mapping mounted = withoutEmpty(withoutEmpty(file, "secrets", environment), "configs", environment);
+        Yaml.Mapping result = withoutUnused(withoutUnused(withoutUnused(mounted, "secrets"), "configs"), "volumes");
         return result.get("volumes").isEmpty()
                 ? result
                 : result.with(
@@ -20,6 +24,30 @@ final class ProjectObjects {
                         Trees.mapValues(
                                 Trees.child(result, "volumes"),
                                 volume -> volume((Yaml.Mapping) volume.value(), context)));
+    }
+
+    /** Compose mounts nothing for an empty variable or empty inline content, although it mounts an empty file. */
+    private static Yaml.Mapping withoutEmpty(
+            Yaml.Mapping file, String section, Function<Span, Environment> environment) {
+        ValueReader objects = ValueReader.of(file).section(section);
+        Set<String> empty = objects.entries().stream()
+                .map(Yaml.Entry::key)
+                .filter(key -> ObjectBinder.content(objects.section(key.name()), environment)
+                        .filter(content -> content.value().isEmpty())
+                        .isPresent())
+                .map(Yaml.Key::name)
+                .collect(Collectors.toSet());
+        return empty.isEmpty() ? file : Trees.mapServices(file, (_, service) -> withoutUses(service, section, empty));
+    }
+
+    private static Yaml.Mapping withoutUses(Yaml.Mapping service, String section, Set<String> sources) {
+        List<Yaml> kept = ValueReader.of(service).items(section).stream()
+                .filter(use -> ValueReader.asMapping(use)
+                        .flatMap(mapping -> ValueReader.of(mapping).text("source"))
+                        .filter(sources::contains)
+                        .isEmpty())
+                .toList();
+        return Trees.withItems(service, section, kept);
     }
 
     /** Removes the objects that no active service uses. Compose ignores them, so their files need not exist. */

@@ -1,8 +1,10 @@
 package io.stackctl.compose;
 
+import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Rewrites a merged Compose project as the stack that behaves like it. The result uses only keys that a stack has, apart
@@ -11,14 +13,14 @@ import java.util.List;
 final class ProjectTranslator {
     private ProjectTranslator() {}
 
-    static Yaml.Mapping apply(Yaml.Mapping file, Context context) {
+    static Yaml.Mapping apply(Yaml.Mapping file, Context context, Function<Span, Environment> environment) {
         Yaml.Mapping result = readFiles(file, context);
         result = Trees.mapServices(
                 result, (name, service) -> ProjectDefaults.apply(name, UniqueEntries.apply(service), context));
         result = VolumesFrom.apply(result, context);
         result = ProjectNamespaces.apply(result, context);
         result = ProjectAliases.apply(result, context);
-        return ProjectObjects.apply(result, context);
+        return ProjectObjects.apply(result, context, environment);
     }
 
     /**

@@ -63,6 +63,15 @@ public final class SpecRules {
                 || spec.rollback().order() == Rollout.Order.START_FIRST;
     }
 
+    private static String duplicatePortRemedy(ServiceSpec spec, PortSpec port) {
+        boolean onSeveralAddresses = spec.ports().stream()
+                .anyMatch(other -> other.published().equals(port.published())
+                        && !other.hostAddress().equals(port.hostAddress()));
+        return onSeveralAddresses
+                ? "a service can publish a port on one address or on all; give each address a different published port"
+                : "remove one with --publish-rm";
+    }
+
     private static List<SpecProblem> ports(ServiceSpec spec) {
         var problems = new ArrayList<SpecProblem>();
         var published = new TreeSet<String>();
@@ -73,7 +82,7 @@ public final class SpecRules {
                 problems.add(new SpecProblem(
                         List.of("ports"),
                         "duplicate published ports provided: " + name.get(),
-                        "remove one with --publish-rm"));
+                        duplicatePortRemedy(spec, port)));
             }
             if (port.mode() == PortSpec.PublishMode.INGRESS && spec.endpointMode() == EndpointMode.DNSRR) {
                 problems.add(new SpecProblem(

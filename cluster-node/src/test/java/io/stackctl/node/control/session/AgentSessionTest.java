@@ -248,6 +248,26 @@ final class AgentSessionTest {
     }
 
     @Test
+    void anEmptyConfigReachesTheAgent() {
+        deploy(ByteString.EMPTY);
+        var peer = new Peer(Integer.MAX_VALUE);
+        var session = world.session(new Outbox<>(peer), true);
+        var thread = Thread.ofVirtual().start(session::run);
+        try {
+            Await.until("the config", ControlPlaneFixture.LIMIT, () -> {
+                session.messageHandled();
+                return peer.taken.stream()
+                        .anyMatch(message ->
+                                message.hasPiece() || message.getAssignments().getContentsCount() > 0);
+            });
+        } finally {
+            session.end();
+            thread.interrupt();
+        }
+        assertThat(peer.taken).allMatch(message -> contentBytes(message) == 0);
+    }
+
+    @Test
     void anAgentOfAnOlderVersionGetsItWithTheAssignments() {
         var content = content();
         deploy(content);
