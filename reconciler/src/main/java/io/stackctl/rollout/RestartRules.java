@@ -4,7 +4,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.port.ClientStops;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
@@ -35,7 +35,7 @@ public final class RestartRules {
 
     /** Whether the task keeps its slot after {@code docker stop}. */
     public static boolean isStoppedByClient(Task task) {
-        return task.alive() && task.occupiesSlot() && task.status().hasError(TaskError.Stopped.class);
+        return ClientStops.isStopped(task);
     }
 
     /** Whether the task is a restart whose delay has not elapsed. */

@@ -7,6 +7,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TransitPort;
+import io.stackctl.port.ClientStops;
 import io.stackctl.port.TargetPorts;
 import io.stackctl.spec.PortSpec;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ final class Frontends {
     /** Host-mode ports are omitted because the engine handles them. */
     private static List<Frontend> of(ClusterState state, Service service) {
         var tasks = state.tasks().of(service.id());
-        if (service.ports().isEmpty() || service.removing()) {
+        if (service.ports().isEmpty() || service.removing() || ClientStops.areAllStopped(tasks)) {
             return List.of();
         }
         var serving = ServiceDnsNames.serving(tasks);

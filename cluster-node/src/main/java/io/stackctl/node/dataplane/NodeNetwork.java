@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -81,7 +82,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
 
     private NodeClients clients = NodeClients.NONE;
     private List<BindFailure> failures = List.of();
-    private boolean retrying;
+    private Optional<ScheduledFuture<?>> nextRetry = Optional.empty();
     private String tunnelProblem = "";
     /** Whether the host filters incoming IPv6 traffic but not IPv4. True until first checked. */
     private volatile boolean filtersOnlyIpv6 = true;
@@ -206,13 +207,23 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         unreachableHosts.probeSoon(desired);
         logFailure(failed);
         failures = failed;
-        if ((!failed.isEmpty() || !dnsListening || !tunnelsApplied || !firewallApplied) && !retrying) {
-            retrying = true;
+        if (!failed.isEmpty() || !dnsListening || !tunnelsApplied || !firewallApplied) {
             boolean urgent =
                     !dnsListening || failed.stream().anyMatch(failure -> hasLocalTask(nodeState, failure.service()));
             var delay = urgent ? BIND_RETRY_INTERVAL : tunnelsApplied ? REMOTE_RETRY_INTERVAL : TUNNEL_RETRY_INTERVAL;
-            var _ = retries.schedule(this::retry, delay.toMillis(), TimeUnit.MILLISECONDS);
+            retryWithin(delay);
         }
+    }
+
+    /** Replaces a later retry, which would keep a port closed long after its task has started. */
+    private void retryWithin(Duration delay) {
+        if (nextRetry
+                .filter(planned -> planned.getDelay(TimeUnit.MILLISECONDS) <= delay.toMillis())
+                .isPresent()) {
+            return;
+        }
+        nextRetry.ifPresent(planned -> planned.cancel(false));
+        nextRetry = Optional.of(retries.schedule(this::retry, delay.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     /** A tunnel failure does not stop the node from applying everything else. */
@@ -310,7 +321,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     }
 
     private synchronized void retry() {
-        retrying = false;
+        nextRetry = Optional.empty();
         latest.ifPresent(this::applyAll);
     }
 

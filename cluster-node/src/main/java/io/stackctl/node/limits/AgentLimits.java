@@ -35,6 +35,9 @@ public final class AgentLimits {
      */
     public static final Duration LOCAL_DRAIN_TIMEOUT = io.stackctl.cluster.Limits.ACKNOWLEDGE_WITHIN;
 
+    /** How long the response to {@code docker stop} waits for the release of ports, which needs the managers. */
+    public static final Duration PORT_RELEASE_TIMEOUT = Duration.ofSeconds(5);
+
     /** Poll interval for tasks with an expired lease, until they have stopped. */
     public static final Duration LEASE_POLL_INTERVAL = Duration.ofMillis(500);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.AssignmentBuilder;
+import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.FreePorts;
 import io.stackctl.fixtures.NodeStateBuilder;
 import io.stackctl.node.dataplane.dns.DnsServer;
@@ -15,9 +16,13 @@ import io.stackctl.node.dataplane.ingress.PublishedPort;
 import io.stackctl.node.dataplane.rules.Firewall;
 import io.stackctl.node.dataplane.tunnel.Tunnels;
 import io.stackctl.node.io.EventLoops;
+import io.stackctl.view.Frontend;
+import io.stackctl.view.NodePicture;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -52,6 +57,20 @@ final class NodeNetworkTest {
         return NodeStateBuilder.nodeState(new NodeId("node-1"), 1);
     }
 
+    private static NodePicture publishedAs(String service, int port) {
+        var state = nodeState().with(HERE).serving(port, HERE).build();
+        var frontend = state.frontends().getFirst();
+        return state.with(
+                state.zones(),
+                List.of(new Frontend(
+                        port,
+                        frontend.protocol(),
+                        Optional.empty(),
+                        frontend.service(),
+                        service,
+                        frontend.backends())));
+    }
+
     private List<Integer> served() {
         return ports.listening().stream().map(PublishedPort::port).toList();
     }
@@ -84,6 +103,18 @@ final class NodeNetworkTest {
 
         network.apply(nodeState().publishing(HERE, port).build());
         assertThat(served()).isEmpty();
+    }
+
+    @Test
+    void aPortThatAnotherProgramReleasesLateIsServedSoonDespiteASlowerRetry() throws IOException {
+        int port = FreePorts.next();
+        try (var _ = new ServerSocket(port)) {
+            // Without a task of the service, the node plans its next attempt for much later.
+            network.apply(publishedAs("remote", port));
+            network.apply(publishedAs(HERE.build().spec().name(), port));
+            assertThat(served()).isEmpty();
+        }
+        Await.until("the port is served", Duration.ofSeconds(15), () -> served().contains(port));
     }
 
     @Test

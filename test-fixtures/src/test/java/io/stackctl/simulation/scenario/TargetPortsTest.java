@@ -3,11 +3,16 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.copy.StatusCopy;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.request.NetworkRequests;
 import io.stackctl.simulation.engine.Coverage;
@@ -143,6 +148,50 @@ class TargetPortsTest {
         world.settle(ROLLOUT_TIME);
         assertThat(service().progress()).isEqualTo(Progress.SETTLED);
         assertThat(serving()).hasSize(2).doesNotContainAnyElementsOf(tasks);
+    }
+
+    @Test
+    void aPortIsReleasedOnlyWhileClientsHaveStoppedEveryTask() {
+        apply(OLD, tcp(8080, 80));
+        List<Task> running = serving().stream()
+                .map(key -> world.state.tasks().get(key).orElseThrow())
+                .toList();
+        Task first = running.getFirst();
+        Task second = running.getLast();
+
+        Pictures oneStopped = with(Pictures.of(world.state), stopped(first));
+        assertThat(oneStopped.common().frontends()).hasSize(1);
+        Pictures allStopped = with(oneStopped, stopped(second));
+        assertThat(allStopped.common().frontends()).isEmpty();
+        assertThat(with(allStopped, second).common().frontends())
+                .as("after a start")
+                .hasSize(1);
+        assertThat(with(with(allStopped, crashed(first)), crashed(second))
+                        .common()
+                        .frontends())
+                .as("after crashes")
+                .hasSize(1);
+        assertThat(with(allStopped, stopped(second).withDesiredState(Desired.SHUTDOWN))
+                        .common()
+                        .frontends())
+                .as("while an update replaces a task")
+                .hasSize(1);
+    }
+
+    private static Pictures with(Pictures before, Task task) {
+        List<Change> changes = List.of(new Change.PutTask(task));
+        return before.next(before.state().with(changes), changes);
+    }
+
+    private static Task stopped(Task task) {
+        return task.reporting(StatusCopy.of(task.status())
+                .storedError(Optional.of(new TaskError.Stopped("a client")))
+                .processExited(true)
+                .build());
+    }
+
+    private static Task crashed(Task task) {
+        return task.reporting(Status.of(Phase.FAILED, task.status().at(), "failed"));
     }
 
     private Progress apply(String image, PortSpec... ports) {

@@ -31,6 +31,22 @@ public final class LocalRoutingTracker {
         var _ = Deadline.after(AgentLimits.LOCAL_DRAIN_TIMEOUT).await(this, () -> !routesTo(task));
     }
 
+    /** Blocks until the published ports of a stopped task are released or left to other tasks, or a timeout passes. */
+    synchronized void awaitPortsReleased(TaskAssignment task) throws InterruptedException {
+        var _ = Deadline.after(AgentLimits.PORT_RELEASE_TIMEOUT)
+                .await(
+                        this,
+                        () -> applied.filter(nodeState -> holdsPortsFor(nodeState, task))
+                                .isEmpty());
+    }
+
+    static boolean holdsPortsFor(NodePicture nodeState, TaskAssignment task) {
+        return isBackend(nodeState, task)
+                || nodeState.frontends().stream()
+                        .filter(frontend -> frontend.service().equals(task.key().service()))
+                        .anyMatch(frontend -> frontend.backends().isEmpty());
+    }
+
     private boolean routesTo(TaskAssignment task) {
         return applied.filter(nodeState -> isBackend(nodeState, task)
                         || task.addresses().stream().anyMatch(address -> resolvesTo(nodeState, address)))

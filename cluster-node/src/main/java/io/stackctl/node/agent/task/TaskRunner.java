@@ -113,6 +113,11 @@ public final class TaskRunner implements Runnable {
         return manualStop;
     }
 
+    /** Waits briefly until this node no longer holds published ports for the stopped task. May be called from any thread. */
+    public void awaitPortsReleased() throws InterruptedException {
+        context.routing().awaitPortsReleased(instructions().assignment());
+    }
+
     public TaskContainer container() {
         return taskContainer;
     }

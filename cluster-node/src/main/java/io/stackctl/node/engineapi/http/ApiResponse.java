@@ -12,13 +12,27 @@ public sealed interface ApiResponse {
     /** A response that is streamed while {@code source} runs and the client is connected. */
     record Streamed(int status, Map<String, String> headers, Source source) implements ApiResponse {}
 
-    /** Proxies the request to the engine. Its body and its target (path and query) are replaced if present. */
-    record Proxied(Optional<String> body, Optional<String> target) implements ApiResponse {
+    /**
+     * Proxies the request to the engine. Its body and its target (path and query) are replaced if present.
+     *
+     * @param completion delays the engine's response if that is 204 (No Content)
+     */
+    record Proxied(Optional<String> body, Optional<String> target, Optional<Completion> completion)
+            implements ApiResponse {
         public static final Proxied UNCHANGED = new Proxied(Optional.empty());
 
         public Proxied(Optional<String> body) {
             this(body, Optional.empty());
         }
+
+        public Proxied(Optional<String> body, Optional<String> target) {
+            this(body, target, Optional.empty());
+        }
+    }
+
+    /** Waits, for a limited time, until the daemon has reacted to what the engine did. */
+    interface Completion {
+        void await() throws InterruptedException;
     }
 
     /** Produces a streamed body. Its thread is interrupted when the client disconnects. */

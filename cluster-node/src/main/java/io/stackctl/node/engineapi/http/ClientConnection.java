@@ -180,7 +180,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 .find(request.method().name(), path)
                 .ifPresentOrElse(
                         endpoint -> handleLocally(new LocalExchange(this, request, path, endpoint)),
-                        () -> proxy(new EngineExchange(server, this, request, Optional.empty())));
+                        () -> proxy(new EngineExchange(server, this, request, Optional.empty(), Optional.empty())));
     }
 
     private void handleLocally(LocalExchange local) {
@@ -194,8 +194,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         engine.begin();
     }
 
-    void proxyBuffered(HttpRequest request, Bytes body) {
-        proxy(new EngineExchange(server, this, request, Optional.of(body)));
+    void proxyBuffered(HttpRequest request, Bytes body, Optional<ApiResponse.Completion> completion) {
+        proxy(new EngineExchange(server, this, request, Optional.of(body), completion));
     }
 
     /** Sends an error response and closes the connection. */

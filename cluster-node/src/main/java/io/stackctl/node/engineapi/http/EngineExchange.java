@@ -36,6 +36,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     private final ClientConnection client;
     private final HttpRequest request;
     private final Optional<Bytes> bufferedBody;
+    private final Optional<ApiResponse.Completion> completion;
     private Optional<DuplexChannel> engine = Optional.empty();
     private boolean requestSent;
     /** Whether the engine has stopped reading the request. It may still have responded. */
@@ -54,11 +55,16 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
      * @param bufferedBody the request body, if it has already been received
      */
     EngineExchange(
-            ApiServerContext server, ClientConnection client, HttpRequest request, Optional<Bytes> bufferedBody) {
+            ApiServerContext server,
+            ClientConnection client,
+            HttpRequest request,
+            Optional<Bytes> bufferedBody,
+            Optional<ApiResponse.Completion> completion) {
         this.server = server;
         this.client = client;
         this.request = request;
         this.bufferedBody = bufferedBody;
+        this.completion = completion;
     }
 
     void begin() {
@@ -191,8 +197,35 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
             return;
         }
         reusable = HttpUtil.isKeepAlive(request) && HttpUtil.isKeepAlive(response);
+        if (status == 204 && completion.isPresent()) {
+            // The response has no body, so nothing more is needed from the engine.
+            close();
+            Thread.ofVirtual().name("docker-api").start(() -> respondAfter(completion.orElseThrow(), response));
+            return;
+        }
         var _ = client.channel().writeAndFlush(response);
         engine.orElseThrow().read();
+    }
+
+    private void respondAfter(ApiResponse.Completion pending, HttpResponse response) {
+        try {
+            pending.await();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            client.channel().eventLoop().execute(() -> finishWith(response));
+        }
+    }
+
+    private void finishWith(HttpResponse response) {
+        var _ = client.channel().write(response);
+        client.channel().writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT).addListener(written -> {
+            if (written.isSuccess()) {
+                client.finishExchange(reusable);
+            } else {
+                var _ = client.channel().close();
+            }
+        });
     }
 
     /**

@@ -101,8 +101,8 @@ final class LocalExchange implements Exchange {
             switch (endpoint.handle(apiRequest)) {
                 case ApiResponse.Buffered buffered -> write(buffered);
                 case ApiResponse.Streamed streamed -> write(streamed);
-                case ApiResponse.Proxied(var editedBody, var target) ->
-                    client.channel().eventLoop().execute(() -> proxy(editedBody, target));
+                case ApiResponse.Proxied(var editedBody, var target, var completion) ->
+                    client.channel().eventLoop().execute(() -> proxy(editedBody, target, completion));
             }
         } catch (InterruptedException | IOException disconnected) {
             var _ = client.channel().close();
@@ -112,7 +112,8 @@ final class LocalExchange implements Exchange {
         }
     }
 
-    private void proxy(Optional<String> editedBody, Optional<String> target) {
+    private void proxy(
+            Optional<String> editedBody, Optional<String> target, Optional<ApiResponse.Completion> completion) {
         target.ifPresent(request::setUri);
         var text = editedBody.map(json -> json.getBytes(StandardCharsets.UTF_8)).orElseGet(body::toByteArray);
         if (editedBody.isPresent()) {
@@ -120,7 +121,7 @@ final class LocalExchange implements Exchange {
                     .remove(HttpHeaderNames.TRANSFER_ENCODING)
                     .set(HttpHeaderNames.CONTENT_LENGTH, text.length);
         }
-        client.proxyBuffered(request, Bytes.of(text));
+        client.proxyBuffered(request, Bytes.of(text), completion);
     }
 
     private void write(ApiResponse.Buffered reply) {

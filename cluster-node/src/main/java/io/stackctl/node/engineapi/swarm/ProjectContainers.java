@@ -105,7 +105,8 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine) i
             }
             return new ApiResponse.Proxied(
                     Optional.empty(),
-                    Optional.of(ApiPath.withContainer(request.target(), Labels.containerName(task(active)))));
+                    Optional.of(ApiPath.withContainer(request.target(), Labels.containerName(task(active)))),
+                    action.equals("stop") ? Optional.of(active::awaitPortsReleased) : Optional.empty());
         }
         if (action.equals("stop")) {
             return ApiResponse.Proxied.UNCHANGED;

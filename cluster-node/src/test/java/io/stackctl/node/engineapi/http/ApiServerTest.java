@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -314,6 +315,25 @@ final class ApiServerTest {
             assertThat(client.receive("id")).startsWith("HTTP/1.1 201 Created\n");
             assertThat(received.join())
                     .isEqualTo("POST /ours?name=n HTTP/1.1\nHost: docker\ncontent-length: 8\n\n{\"a\":12}");
+        }
+    }
+
+    @Test
+    void aResponseWithoutContentFollowsItsCompletionAndKeepsTheConnection() throws IOException {
+        var completions = new AtomicInteger();
+        var proxied =
+                new ApiResponse.Proxied(Optional.empty(), Optional.empty(), Optional.of(completions::incrementAndGet));
+        try (var engine = engine(client -> {
+                    client.receive("\n\n");
+                    client.send("HTTP/1.1 204 No Content\n\n");
+                });
+                var _ = serve(engine, ours(_ -> proxied));
+                var client = Wire.to(socket())) {
+            for (int request = 1; request <= 2; request++) {
+                client.send("POST /ours HTTP/1.1\nHost: docker\nContent-Length: 0\n\n");
+                assertThat(client.receive("\n\n")).startsWith("HTTP/1.1 204 No Content\n");
+                assertThat(completions).hasValue(request);
+            }
         }
     }
 
