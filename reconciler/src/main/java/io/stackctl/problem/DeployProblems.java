@@ -11,7 +11,7 @@ import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.release.Release;
 import io.stackctl.release.run.RunTemplates;
 import io.stackctl.report.FailureCause;
-import io.stackctl.report.RecordedFailures;
+import io.stackctl.report.FailureCauses;
 import io.stackctl.report.ReleaseFacts;
 import io.stackctl.report.ReleaseReport;
 import io.stackctl.spec.RunOnce;
@@ -89,7 +89,7 @@ final class DeployProblems {
             case PAUSED, FAILED -> " failed, and its rollback has stopped";
             case SETTLED, SUPERSEDED -> " failed and was rolled back";
         };
-        String failure = new RecordedFailures(facts)
+        String failure = new FailureCauses(facts)
                 .undoneBy(stack, rollback)
                 .map(cause -> ": " + describe(facts, cause))
                 .orElse("");
@@ -170,7 +170,7 @@ final class DeployProblems {
         return facts.status().services().stream()
                 .filter(listed -> listed.service().id().equals(service.id()))
                 .findFirst()
-                .flatMap(new RecordedFailures(facts)::ofService)
+                .flatMap(new FailureCauses(facts)::ofService)
                 .map(cause -> describe(facts, cause))
                 .orElse("service " + service.name());
     }

@@ -4,6 +4,8 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.report.ReleaseFacts.WitnessedTask;
@@ -50,6 +52,21 @@ record BlamedTasks(ReleaseFacts facts) {
             return current;
         }
         return !current || (facts.witnessed().contains(found) && isNew(found.task()) && !belongsToRollback(found));
+    }
+
+    /** The service's latest failure in the revision that the rollback undid. */
+    Optional<WitnessedTask> latestUndone(ServiceState service, Stack stack, StackRevision rollback) {
+        return all().filter(found -> found.service().name().equals(service.name())
+                        && isFailing(found.task())
+                        && belongsToUndone(found.task(), stack, rollback))
+                .max(BY_AGE);
+    }
+
+    private static boolean belongsToUndone(Task task, Stack stack, StackRevision rollback) {
+        return !rollback.services().containsValue(task.spec())
+                && stack.revisions().stream()
+                        .anyMatch(revision -> revision.number() == rollback.number() - 1
+                                && revision.services().containsValue(task.spec()));
     }
 
     /** The first task of the awaited release that was seen to fail during a rollout. */

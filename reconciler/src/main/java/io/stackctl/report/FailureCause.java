@@ -17,6 +17,10 @@ public record FailureCause(Optional<String> service, String summary, Optional<Ta
         checkOutput = List.copyOf(checkOutput);
     }
 
+    FailureCause followedBy(String text) {
+        return new FailureCause(service, summary + text, task, checkOutput);
+    }
+
     static FailureCause withoutTask(Optional<String> service, String summary) {
         return new FailureCause(service, TaskDescriptions.oneLine(summary), Optional.empty(), List.of());
     }

@@ -2,7 +2,10 @@ package io.stackctl.report;
 
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.report.ReleaseFacts.WitnessedTask;
@@ -13,8 +16,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Traces the faults of a release to their causes. */
-final class FailureCauses {
+/** Traces the faults of a release, and the failures that services and revisions record, to their causes. */
+public final class FailureCauses {
+    /** In these states, the reason is why the rollout stopped. */
+    private static final List<ServiceHealth.State> ROLLOUT_FAILURES = List.of(
+            ServiceHealth.State.FAILED_TO_START,
+            ServiceHealth.State.UPDATE_FAILED,
+            ServiceHealth.State.ROLLBACK_FAILED,
+            ServiceHealth.State.ROLLING_BACK,
+            ServiceHealth.State.ROLLED_BACK);
+
     /** How much a stopped rollout says about the failure, the most first. */
     private enum Relevance {
         OWN_FAILURE,
@@ -28,6 +39,10 @@ final class FailureCauses {
     private final ReleaseFacts facts;
     private final BlamedTasks tasks;
     private final List<Fault> faults;
+
+    public FailureCauses(ReleaseFacts facts) {
+        this(facts, Verdict.of(facts.status(), facts.expected()));
+    }
 
     FailureCauses(ReleaseFacts facts, Verdict outcome) {
         this.facts = facts;
@@ -75,6 +90,80 @@ final class FailureCauses {
     /** A task that fails although the release has not failed yet. */
     Optional<FailureCause> ofUnfinishedRelease() {
         return tasks.stillFailing().map(this::describe);
+    }
+
+    public static boolean explains(ServiceHealth health) {
+        return ROLLOUT_FAILURES.contains(health.state()) && health.level() != ServiceHealth.Level.BUSY;
+    }
+
+    /** The reason to show beside the service's state. Scripts read {@link ServiceHealth#reason} instead. */
+    public String reason(ServiceState service, ServiceHealth health) {
+        return explains(health)
+                ? ofService(service).map(FailureCause::summary).orElse(health.reason())
+                : health.reason();
+    }
+
+    /** Why the service's rollout is paused, is rolling back or was rolled back. */
+    public Optional<FailureCause> ofService(ServiceState service) {
+        return recordedCause(service).map(cause -> withRefusals(ofRollout(service, cause), cause));
+    }
+
+    private static Optional<RolloutCause> recordedCause(ServiceState service) {
+        return switch (service.service().progress()) {
+            case Progress.Paused paused -> Optional.of(paused.cause());
+            case Progress.Rolling rolling -> rolling.cause();
+            case Progress.RolledBack rolledBack -> Optional.of(rolledBack.cause());
+            case Progress.Settled _ -> Optional.empty();
+        };
+    }
+
+    /** For a view that has no separate line for the rollback. */
+    private static FailureCause withRefusals(FailureCause found, RolloutCause cause) {
+        return cause instanceof RolloutCause.RollbackRefused refused
+                ? found.followedBy(TaskDescriptions.oneLine(refused.refusalText()))
+                : found;
+    }
+
+    /** Why the revision failed; empty if it did not, or if a later deploy replaced it without a rollback. */
+    public Optional<FailureCause> ofRevision(Stack stack, StackRevision revision) {
+        if (stack.current().equals(Optional.of(revision))) {
+            return hasStopped(revision) ? ofCurrent(revision) : Optional.empty();
+        }
+        return stack.revisions().stream()
+                .filter(next -> next.number() == revision.number() + 1)
+                .findFirst()
+                .flatMap(next -> undoneBy(stack, next));
+    }
+
+    private static boolean hasStopped(StackRevision revision) {
+        return revision.result() == StackRevision.Result.PAUSED || revision.result() == StackRevision.Result.FAILED;
+    }
+
+    private Optional<FailureCause> ofCurrent(StackRevision revision) {
+        return revision.origin() instanceof RevisionOrigin.AutomaticRollback
+                ? ofRollback()
+                : ofRelease().stream().findFirst();
+    }
+
+    /** The failure that an automatic rollback undid; empty for any other revision. */
+    public Optional<FailureCause> undoneBy(Stack stack, StackRevision rollback) {
+        if (!(rollback.origin() instanceof RevisionOrigin.AutomaticRollback)) {
+            return Optional.empty();
+        }
+        var message = RollbackMessage.decode(rollback.message());
+        Optional<ServiceState> service = message.service().flatMap(this::serviceNamed);
+        return message.cause()
+                .map(cause -> withRefusals(
+                        service.map(found -> ofRollout(found, cause, tasks.latestUndone(found, stack, rollback)))
+                                .orElseGet(() -> withoutTask(Optional.empty(), message.service(), cause)),
+                        cause));
+    }
+
+    private Optional<ServiceState> serviceNamed(String name) {
+        return facts.status().services().stream()
+                .filter(service ->
+                        service.shortName().equals(name) || service.name().equals(name))
+                .findFirst();
     }
 
     private boolean wasUndone() {
@@ -154,21 +243,31 @@ final class FailureCauses {
     }
 
     private FailureCause ofRollout(ServiceState service, RolloutCause cause) {
-        if (cause instanceof RolloutCause.RollbackRefused refused) {
-            return ofRollout(service, refused.failure());
-        }
-        if (!isOwnFailure(cause)) {
-            return ofService(service, cause.text());
-        }
+        return ofRollout(service, cause, tasks.latestFailure(service));
+    }
+
+    /** Restarts can push the blamed task out of the history. Another failed task of its version then stands in. */
+    private FailureCause ofRollout(ServiceState service, RolloutCause cause, Optional<WitnessedTask> standIn) {
         return cause.failedTask()
                 .flatMap(tasks::named)
-                .or(() -> tasks.latestFailure(service))
+                .or(() -> standIn)
+                .filter(_ -> isOwnFailure(cause))
                 .map(this::describe)
-                .orElseGet(() -> ofService(
-                        service,
-                        cause.failedTask().isPresent()
-                                ? "a new task failed, and is no longer in the task history"
-                                : cause.text()));
+                .orElseGet(() -> withoutTask(Optional.of(service.name()), Optional.of(service.shortName()), cause));
+    }
+
+    private static FailureCause withoutTask(Optional<String> service, Optional<String> shownName, RolloutCause cause) {
+        if (cause instanceof RolloutCause.RollbackRefused refused) {
+            return withoutTask(service, shownName, refused.failure());
+        }
+        String prefix = shownName.map(name -> name + ": ").orElse("");
+        String summary = switch (cause) {
+            case RolloutCause.ReleaseFailed failed -> "another service failed in revision " + failed.failedRevision();
+            case RolloutCause.ReleaseCanceled _ -> "the release was canceled";
+            case RolloutCause.TaskFailed _ -> prefix + "a new task failed, and is no longer in the task history";
+            default -> prefix + cause.text();
+        };
+        return FailureCause.withoutTask(service, summary);
     }
 
     private FailureCause ofUndoneRevision(Fault.RevisionUndone undone) {
@@ -188,20 +287,24 @@ final class FailureCauses {
                 .map(this::describe)
                 .or(() -> stopped.map(this::cause))
                 .or(() -> tasks.firstWitnessed().map(this::describe))
+                .or(() -> facts.history().flatMap(this::undoneByReportedRevision))
                 .orElseGet(() -> FailureCause.withoutTask(Optional.empty(), undone.reason()));
+    }
+
+    /** A client reads the history after the status, so the history may already have a later revision. */
+    private Optional<FailureCause> undoneByReportedRevision(Stack stack) {
+        return stack.current()
+                .filter(revision -> revision.number() == facts.status().stackRevision())
+                .flatMap(revision -> undoneBy(stack, revision));
     }
 
     /** The service's own failure, if that has led to a rollback or has canceled a release. */
     private static Optional<Fault> undoneFailure(ServiceState service) {
-        Optional<RolloutCause> cause = switch (service.service().progress()) {
-            case Progress.Rolling rolling -> rolling.cause();
-            case Progress.RolledBack rolledBack -> Optional.of(rolledBack.cause());
-            case Progress.Paused _ ->
-                Release.failure(service.service())
+        Optional<RolloutCause> cause = service.service().progress() instanceof Progress.Paused
+                ? Release.failure(service.service())
                         .filter(_ -> service.service().preDeploy())
-                        .map(Progress.Paused::cause);
-            case Progress.Settled _ -> Optional.empty();
-        };
+                        .map(Progress.Paused::cause)
+                : recordedCause(service);
         return cause.filter(FailureCauses::isOwnFailure).map(own -> new Fault.RolloutStopped(service.name(), own));
     }
 
@@ -216,10 +319,7 @@ final class FailureCauses {
             return TaskFailureSummary.of(task, service, facts);
         }
         ServiceHealth health = ServiceHealth.of(service, status.nodes(), status.at());
-        return ofService(service, health.reason().isEmpty() ? health.state().text() : health.reason());
-    }
-
-    private static FailureCause ofService(ServiceState service, String text) {
+        String text = health.reason().isEmpty() ? health.state().text() : health.reason();
         return FailureCause.withoutTask(Optional.of(service.name()), service.shortName() + ": " + text);
     }
 

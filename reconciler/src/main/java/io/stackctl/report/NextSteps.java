@@ -31,7 +31,7 @@ final class NextSteps {
         cause.ifPresent(failure -> steps.add(inspection(facts, failure)));
         steps.add(new NextStep(
                 "Follow it with", facts.scope().followCommand(facts.status().name())));
-        steps.addAll(undoing(facts));
+        undoing(facts).forEach(step -> steps.add(cause.isPresent() ? step : step.insteadOfWaiting()));
         return steps;
     }
 

@@ -1,7 +1,7 @@
 package io.stackctl.report;
 
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.rollout.SlotHealth;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,8 @@ final class ReleaseNotes {
         var notes = new ArrayList<String>();
         if (status.stackRevision() > facts.expected().stackRevision()) {
             status.rollbackReason()
-                    .flatMap(LegacyText::remainingData)
+                    .map(message -> RollbackMessage.decode(message).notes())
+                    .filter(text -> !text.isEmpty())
                     .map(TaskDescriptions::oneLine)
                     .ifPresent(notes::add);
         }

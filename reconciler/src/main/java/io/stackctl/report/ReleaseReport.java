@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How a release went.
@@ -42,6 +43,13 @@ public record ReleaseReport(
     /** For a command that gives up waiting. A failing task then counts as a cause, although the release may still succeed. */
     public static ReleaseReport afterTimeout(ReleaseFacts facts) {
         return of(facts, /* timedOut= */ true);
+    }
+
+    /** For a view that has more to say than the release itself. Nothing is said twice. */
+    public ReleaseReport with(List<String> moreNotes, List<NextStep> steps) {
+        List<String> allNotes = Stream.concat(notes.stream(), moreNotes.stream().filter(note -> !waits.contains(note)))
+                .toList();
+        return new ReleaseReport(outcome, cause, otherCauses, rollbackFailure, serving, waits, allNotes, steps);
     }
 
     private static ReleaseReport of(ReleaseFacts facts, boolean timedOut) {

@@ -7,11 +7,14 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.docker.RuntimeFailure;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +60,8 @@ class IncidentCommandsTest {
 
     @Test
     void theOutputOfAFailingCheckReachesTheClientsWhileTheTaskStarts() throws Exception {
-        var pipeline = inBackground(deploy("app:2", HANGS));
+        var progress = new ByteArrayOutputStream();
+        var pipeline = inBackground(deploy("app:2", HANGS), progress);
         String task = Await.value(
                 "the new task has started",
                 LIMIT,
@@ -73,6 +77,11 @@ class IncidentCommandsTest {
         cluster.engine().failCheck(task, "curl: not found");
 
         awaitStatus("health check fails: curl: not found");
+        // A watch skips statuses, so an earlier abort could hide the output from the deploy.
+        Await.until(
+                "the deploy shows the output",
+                LIMIT,
+                () -> progress.toString(StandardCharsets.UTF_8).contains("health check fails: curl: not found"));
         run(0, "abort shop");
         assertThat(pipeline.get().err()).contains("health check fails: curl: not found");
     }
@@ -198,8 +207,13 @@ class IncidentCommandsTest {
     }
 
     private CompletableFuture<ProcessRun> inBackground(String line) {
+        return inBackground(line, new ByteArrayOutputStream());
+    }
+
+    private CompletableFuture<ProcessRun> inBackground(String line, ByteArrayOutputStream err) {
         return CompletableFuture.supplyAsync(
-                () -> ProcessRun.of(cluster, line.split(" ", -1)), Thread::startVirtualThread);
+                () -> ProcessRun.with(cluster, Map.of("USER", "tester"), err, line.split(" ", -1)),
+                Thread::startVirtualThread);
     }
 
     private String run(int code, String line) {

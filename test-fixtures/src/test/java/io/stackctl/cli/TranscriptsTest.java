@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the whole output of deploys to a simulated cluster with the files in {@code transcripts}, so that a change
+ * Compares the whole output of commands against a simulated cluster with the files in {@code transcripts}, so that a change
  * of wording shows in review. {@code -Dgolden.update=true} regenerates them.
  */
 @Timeout(60)
@@ -134,7 +134,7 @@ class TranscriptsTest {
         manager.sendOnlyLastStatus();
         String transcript = deploy(5, web(2, "hanging", 3), "--timeout=1ms");
         // These durations include the real time that the command has taken.
-        assertTranscript("timeout", transcript.replaceAll("(fails in|  timeout) \\d[\\w.]*", "$1 TIME"));
+        assertTranscript("timeout", transcript.replaceAll("(fails in|timeout after) \\d[\\w.]*", "$1 TIME"));
     }
 
     @Test
@@ -157,6 +157,20 @@ class TranscriptsTest {
         assertTranscript("degraded", deploy(4, web(2, "good", 1) + db));
     }
 
+    @Test
+    void aRollback() throws IOException {
+        deploy(0, web(1, "good", 3));
+        deploy(0, web(2, "good", 3));
+        assertTranscript("rollback", run(0, List.of("rollback", "shop")));
+    }
+
+    @Test
+    void theStatusOfAPausedUpdate() throws IOException {
+        deploy(0, web(1, "good", 3));
+        deploy(4, web(2, "broken", 3));
+        assertTranscript("status-paused", run(4, List.of("status", "shop")));
+    }
+
     private static String web(int version, String behavior, int replicas) {
         return """
                 services:
@@ -172,6 +186,10 @@ class TranscriptsTest {
         var arguments = new ArrayList<>(List.of("deploy", "--resolve-image=never", "-c", path.toString()));
         arguments.addAll(List.of(options));
         arguments.add("shop");
+        return run(expectedCode, arguments).replace(path.toString(), "shop.yml");
+    }
+
+    private String run(int expectedCode, List<String> arguments) {
         var output = new ByteArrayOutputStream();
         var stream = new PrintStream(output, true, StandardCharsets.UTF_8);
         var context = new CommandContext(
@@ -188,9 +206,8 @@ class TranscriptsTest {
         String transcript =
                 "$ stackctl " + String.join(" ", arguments) + "\n" + output.toString(StandardCharsets.UTF_8);
         assertThat(code).as(transcript).isEqualTo(expectedCode);
-        return transcript
-                        .replace(path.toString(), "shop.yml")
-                        .replaceAll("(converged in|waiting up to) \\d[\\w.]*", "$1 TIME")
+        // These durations depend on the speed of the machine.
+        return transcript.replaceAll("(converged in|waiting up to|  timeout) \\d[\\w.]*", "$1 TIME")
                 + "(exit code " + code + ")\n";
     }
 

@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recovers typed reasons from the sentences that stood for them before log format 9. Only this class and its part
- * for tasks, {@link LegacyTaskText}, may interpret stackctl's own text. Codecs call it when a message lacks the typed
+ * Recovers typed reasons from the sentences that stood for them before log format 9. Only this class and its parts,
+ * {@link LegacyTaskText} and {@link RollbackMessage}, may interpret stackctl's own text.
+ * Codecs call it when a message lacks the typed
  * field, and so do the released constructors that take only text.
  *
  * <p>The sentences here are a stored format. Do not share them with the code that renders text, and never change them.
@@ -33,19 +34,7 @@ public final class LegacyText {
     private static final String HELD_BACK = "held back by ";
     private static final String REMEDY_SEPARATOR = "; ";
 
-    private static final Pattern REMAINING_DATA = Pattern.compile(
-            "; rolled back to revision \\d+; ([^;]+: data that the release wrote remains in volume .*)");
-
     private LegacyText() {}
-
-    /** The end of an automatic rollback's message that lists the volumes with data of the failed release. */
-    public static Optional<String> remainingData(String message) {
-        return REMAINING_DATA
-                .matcher(message)
-                .results()
-                .map(match -> match.group(1))
-                .findFirst();
-    }
 
     /** Decodes a revision's message. A user's message that imitates the cluster's cannot be told from it. */
     public static RevisionOrigin revisionOrigin(long number, String message, boolean restoresRevision) {

@@ -13,6 +13,7 @@ import io.stackctl.report.HealthCheckOutput;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.report.TaskDescriptions;
+import io.stackctl.view.StackPhase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -97,14 +98,27 @@ public final class ProgressEvents {
                         service.service().progress() instanceof Progress.RolledBack
                                 ? Progress.Direction.BACK
                                 : count.direction())))
+                .or(() -> RolloutCount.ofUnseen(after, service, expected).filter(_ -> hasJustChanged(service, earlier)))
                 .filter(count -> count.reached() > 0 && !previous.equals(Optional.of(count)))
                 .ifPresent(count -> collected.add(ProgressEvent.forPeople(service.shortName(), count.text())));
     }
 
+    /** A service that waits for a pre-deploy command is at rest too, but still has its old version and tasks. */
+    private boolean hasJustChanged(ServiceState service, Optional<ServiceState> earlier) {
+        if (earlier.isPresent()) {
+            return !earlier.get().service().version().equals(service.service().version());
+        }
+        return after.phase() == StackPhase.SETTLED
+                || after.phase() == StackPhase.ROLLED_BACK
+                || service.tasks().stream().filter(ProgressEvents::isServing).allMatch(this::isNew);
+    }
+
+    private boolean isNew(Task task) {
+        return task.creationOrder().revision().compareTo(expected.revision()) >= 0;
+    }
+
     private void addTaskEvent(ServiceState service, Optional<Task> earlier, Task task) {
-        boolean relevant = earlier.isPresent()
-                || before.isPresent()
-                || task.creationOrder().revision().compareTo(expected.revision()) >= 0;
+        boolean relevant = earlier.isPresent() || before.isPresent() || isNew(task);
         if (!relevant) {
             return;
         }

@@ -10,6 +10,9 @@ import java.util.List;
 
 /** Renders a report as the indented lines below a headline. */
 public final class ReportBlock {
+    /** The column in which the text of every line starts. */
+    public static final int TEXT_COLUMN = 12;
+
     private static final int QUOTED_LINES = 3;
     private static final int MAX_ENTRIES = 5;
 
@@ -90,7 +93,8 @@ public final class ReportBlock {
 
     private static void add(List<String> lines, String label, List<String> entries) {
         for (int index = 0; index < entries.size(); index++) {
-            lines.add("  %-10s%s".formatted(index == 0 ? label : "", entries.get(index)));
+            String start = index == 0 ? "  " + label : "";
+            lines.add(start + " ".repeat(TEXT_COLUMN - start.length()) + entries.get(index));
         }
     }
 }

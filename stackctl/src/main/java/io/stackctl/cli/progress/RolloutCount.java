@@ -4,6 +4,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.report.Expectation;
 import io.stackctl.report.Replicas;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
@@ -24,8 +25,27 @@ record RolloutCount(long reached, long desired, Progress.Direction direction) {
                 ? change.effect() instanceof Effect.TasksReplaced
                 : replicas.outdated() > 0;
         return direction
-                .filter(_ -> replaces && !service.spec().mode().job() && replicas.desired() > 0)
+                .filter(_ -> replaces && isCounted(service, replicas))
                 .map(toward -> of(status, service, toward));
+    }
+
+    /** The final count of a planned replacement of tasks that no status showed while it ran. */
+    static Optional<RolloutCount> ofUnseen(StackStatus status, ServiceState service, Expectation expected) {
+        boolean replaces = PlannedChanges.step(service, expected).orElse(null) instanceof PlanStep.Change change
+                && change.effect() instanceof Effect.TasksReplaced;
+        if (!replaces || !isCounted(service, Replicas.of(service, status.nodes()))) {
+            return Optional.empty();
+        }
+        Progress progress = service.service().progress();
+        boolean rolledBack = progress instanceof Progress.RolledBack;
+        // A canceled release leaves its services settled, although it has updated none.
+        boolean settled = progress instanceof Progress.Settled && status.stackRevision() == expected.stackRevision();
+        var direction = rolledBack || expected.rollback() ? Progress.Direction.BACK : Progress.Direction.FORWARD;
+        return rolledBack || settled ? Optional.of(of(status, service, direction)) : Optional.empty();
+    }
+
+    private static boolean isCounted(ServiceState service, Replicas replicas) {
+        return !service.spec().mode().job() && replicas.desired() > 0;
     }
 
     /** A replica counts once it serves. After a rollout, the tasks that it kept may still have an earlier version. */

@@ -207,16 +207,31 @@ public final class DeployWait {
             case Verdict.Canary(var summary) -> Optional.of(finishCanary(summary));
             case Verdict.RolledBack _ -> finishFailed(ExitCode.ROLLED_BACK, "failed and was rolled back", status);
             case Verdict.Failed _ -> finishFailed(ExitCode.FAILED, "failed and was not rolled back", status);
-            case Verdict.Degraded(var broken) -> finishFailed(ExitCode.FAILED, degradedOutcome(broken), status);
+            case Verdict.Degraded(var broken) -> finishDegraded(broken, status);
             case Verdict.Superseded(long newerRevision) ->
                 finish(ExitCode.CONFLICT, awaited.supersededMessage(newerRevision));
             case Verdict.Removed _ -> finish(ExitCode.CONFLICT, awaited.removedMessage());
         };
     }
 
-    private static String degradedOutcome(Fault.Broken broken) {
-        return "has finished, but service " + broken.shortName() + (broken.changed() ? "" : ", which was not changed,")
-                + (broken.crashLooping() ? " is crash-looping" : " is not up");
+    private Optional<ExitCode> finishDegraded(Fault.Broken broken, StackStatus status) throws InterruptedException {
+        ReleaseReport report = ReleaseReport.of(facts(status));
+        String service = broken.shortName() + (broken.changed() ? "" : ", which was not changed,");
+        printReport(
+                awaited.operation() + " has finished, but service " + service + " " + trouble(broken, report), report);
+        return Optional.of(ExitCode.FAILED);
+    }
+
+    /** A broken service may still serve, such as from a drained node that no other node can take over from. */
+    private static String trouble(Fault.Broken broken, ReleaseReport report) {
+        if (broken.crashLooping()) {
+            return "is crash-looping";
+        }
+        return report.serving().stream()
+                .filter(replicas -> replicas.service().equals(broken.service()) && !replicas.isDown())
+                .findFirst()
+                .map(replicas -> replicas.isComplete() ? "cannot replace a task that still serves" : "lacks replicas")
+                .orElse("is not up");
     }
 
     /** Names who has aborted or rolled back the awaited revision. */

@@ -163,6 +163,38 @@ class UpdateProgressTest {
     }
 
     @Test
+    void aRolloutThatEndsBeforeTheFirstStatusStillShowsItsCount() {
+        var done = new Progress.RolledBack("rolled back" + Progress.RolledBack.ON_REQUEST, START);
+        StackStatus updated = status(
+                101,
+                StackPhase.SETTLED,
+                service("web").task(serving(1)).task(serving(2)).build());
+        StackStatus back = status(
+                101,
+                StackPhase.SETTLED,
+                service("web").progress(done).task(serving(1)).task(serving(2)).build());
+
+        assertThat(ProgressEvents.between(Optional.empty(), updated, UPDATE))
+                .extracting(ProgressEvent::plainText)
+                .endsWith("2 of 2 updated");
+        assertThat(ProgressEvents.between(Optional.empty(), back, UPDATE.forRollback()))
+                .extracting(ProgressEvent::plainText)
+                .endsWith("2 of 2 rolled back");
+        assertThat(ProgressEvents.between(Optional.of(updated), updated, UPDATE))
+                .isEmpty();
+    }
+
+    @Test
+    void aServiceThatTheReleaseHasNotReachedShowsNoCount() {
+        StackStatus waiting =
+                rolling(service("web").task(serving(1).born(50)).task(serving(2).born(50)));
+
+        assertThat(ProgressEvents.between(Optional.empty(), waiting, UPDATE))
+                .extracting(ProgressEvent::plainText)
+                .containsExactly("image demo/web:7 -> demo/web:2");
+    }
+
+    @Test
     void aRequestedRollbackHasNoFailureMarkWhileOtherServicesAreBusy() {
         var done = new Progress.RolledBack("rolled back" + Progress.RolledBack.ON_REQUEST, START);
         StackStatus status =

@@ -16,7 +16,7 @@ import io.stackctl.inspect.Fields;
 import io.stackctl.release.Release;
 import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.release.rollback.Rollbacks;
-import io.stackctl.report.RecordedFailures;
+import io.stackctl.report.FailureCauses;
 import io.stackctl.report.ReleaseFacts;
 import io.stackctl.report.Replicas;
 import io.stackctl.report.ServiceHealth;
@@ -123,7 +123,7 @@ final class ServiceFields {
     }
 
     private String reason(ServiceState service, ServiceHealth health) {
-        if (!RecordedFailures.explains(health)) {
+        if (!FailureCauses.explains(health)) {
             return health.reason();
         }
         var status = new StackStatus(
@@ -135,7 +135,7 @@ final class ServiceFields {
                 nodes,
                 now,
                 Optional.empty());
-        return new RecordedFailures(ReleaseFacts.of(status, Optional.empty(), tasks.specs(service)))
+        return new FailureCauses(ReleaseFacts.of(status, Optional.empty(), tasks.specs(service)))
                 .reason(service, health);
     }
 

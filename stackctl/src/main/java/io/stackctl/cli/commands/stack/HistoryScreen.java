@@ -8,7 +8,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.report.FailureCause;
-import io.stackctl.report.RecordedFailures;
+import io.stackctl.report.FailureCauses;
 import io.stackctl.report.ServiceState;
 import io.stackctl.template.TerminalText;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ record HistoryScreen(StackReport report, Map<Long, List<String>> changes, boolea
     }
 
     private Optional<FailureCause> cause(StackRevision revision) {
-        var failures = new RecordedFailures(report.facts());
+        var failures = new FailureCauses(report.facts());
         Optional<FailureCause> own = failures.ofRevision(stack(), revision);
         // The oldest revision may be the rollback of one that no longer has a row.
         return revision.equals(stack().revisions().getFirst())

@@ -7,23 +7,23 @@ import io.stackctl.cli.output.Layout;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.Output;
 import io.stackctl.cli.output.WordWrap;
+import io.stackctl.cli.progress.ReportBlock;
 import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
-import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.report.FailureCause;
+import io.stackctl.report.FailureCauses;
 import io.stackctl.report.HeldUpdates;
-import io.stackctl.report.RecordedFailures;
+import io.stackctl.report.NextStep;
 import io.stackctl.report.RecoveryHints;
 import io.stackctl.report.ReleaseReport;
 import io.stackctl.report.ServiceHealth;
 import io.stackctl.report.ServiceState;
-import io.stackctl.report.ServingReplicas;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.template.TerminalText;
 import io.stackctl.template.Value;
@@ -43,7 +43,6 @@ import java.util.stream.Stream;
  * @param width the terminal's columns; empty if lines must not be wrapped
  */
 record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt width, boolean color) {
-    private static final String LABEL = "%-10s";
     private static final Layout SERVICES = Layout.of(
             "{{.Name}}\t{{.Replicas}}\t{{.Verdict}}\t{{.Image}}",
             "",
@@ -64,7 +63,6 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
         locks.stream().skip(1).forEach(claim -> text.append(line("", RollbackText.queued(claim))));
         text.append('\n').append(table());
         ReleaseReport release = report.release();
-        text.append(summary(release)).append(paragraph(release.waits()));
         for (Problem problem : report.problems()) {
             boolean omitted = problem.message().isEmpty() || repeatsCause(problem, release);
             String message = omitted ? "" : ": " + problem.message();
@@ -73,30 +71,20 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
                 text.append(line("  fix: ", problem.remedy().text()));
             }
         }
-        return text.append(paragraph(nextSteps(release))).toString();
+        return text.append(ending(release.with(HeldUpdates.notes(report.services()), nextSteps(release))))
+                .toString();
     }
 
     /** When all is well, the table already says what serves. */
-    private String summary(ReleaseReport release) {
+    private String ending(ReleaseReport release) {
         if (report.state() == StackReport.State.CONVERGED) {
-            return "";
+            return paragraph(Stream.concat(
+                            release.notes().stream(), release.next().stream().map(NextStep::text))
+                    .map(text -> line("", text)));
         }
-        var text = new StringBuilder();
-        release.cause().ifPresent(cause -> text.append(failure("Cause:", cause)));
-        release.rollbackFailure().ifPresent(cause -> text.append(failure("Rollback:", cause)));
-        String label = "Serving:";
-        for (ServingReplicas replicas : release.serving()) {
-            text.append(line(LABEL.formatted(label), replicas.text()));
-            label = "";
-        }
-        return text.isEmpty() ? "" : "\n" + text;
-    }
-
-    private String failure(String label, FailureCause cause) {
-        return line(LABEL.formatted(label), cause.summary())
-                + cause.checkOutput().stream()
-                        .map(output -> line(LABEL.formatted("") + "| ", output))
-                        .collect(Collectors.joining());
+        return paragraph(ReportBlock.lines(release, List.of()).stream()
+                .map(text ->
+                        line(text.substring(0, ReportBlock.TEXT_COLUMN), text.substring(ReportBlock.TEXT_COLUMN))));
     }
 
     private boolean repeatsCause(Problem problem, ReleaseReport release) {
@@ -151,9 +139,8 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
                         .orElse("") + ", "
                 + Cells.lowercaseAgo(revision.at(), report.status().at());
         if (revision.origin() instanceof RevisionOrigin.AutomaticRollback) {
-            // The cause has its own line.
-            String notes = RollbackMessage.decode(revision.message()).notes();
-            return header + (notes.isEmpty() ? "" : ": " + notes);
+            // The block has the cause and the notes.
+            return header;
         }
         String author = RevisionRows.authorAndCaller(revision);
         return header
@@ -180,7 +167,7 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
         if (!onTerminal()) {
             return StatusOutput.detail(report, service);
         }
-        String reason = new RecordedFailures(report.facts()).reason(service, report.health(service));
+        String reason = new FailureCauses(report.facts()).reason(service, report.health(service));
         boolean shownAsCause =
                 report.release().cause().map(FailureCause::summary).equals(Optional.of(reason));
         return StatusOutput.detail(report, service, shownAsCause ? "" : reason);
@@ -210,15 +197,16 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
                 .row();
     }
 
-    private List<String> nextSteps(ReleaseReport release) {
+    private List<NextStep> nextSteps(ReleaseReport release) {
         Stack stack = report.deploy().stack();
-        var steps = new ArrayList<>(HeldUpdates.notes(report.services()));
+        var steps = new ArrayList<NextStep>();
         switch (report.state()) {
-            case CONVERGING -> steps.add("Follow it with: " + new AwaitedStack(stack.name()).followCommand());
-            case STOPPED -> steps.add("Start it with: stackctl start " + stack.name());
+            case CONVERGING ->
+                steps.add(new NextStep("Follow it with", new AwaitedStack(stack.name()).followCommand()));
+            case STOPPED -> steps.add(new NextStep("Start it with", "stackctl start " + stack.name()));
             case FAILED, DEGRADED -> {
                 if (release.next().isEmpty()) {
-                    steps.add("Show the tasks with: stackctl ps --no-trunc " + stack.name());
+                    steps.add(new NextStep("Show the tasks with", "stackctl ps --no-trunc " + stack.name()));
                 }
             }
             case CANARY, PAUSED, ROLLED_BACK, QUARANTINED, CONVERGED -> {}
@@ -230,20 +218,18 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
                         RecoveryHints.ofEndedTasks(report.status()))
                 .flatMap(List::stream)
                 .distinct()
-                .forEach(step ->
-                        steps.add(step.purpose().isEmpty() ? "Find out more with: " + step.command() : step.text()));
+                .forEach(steps::add);
         if (report.status().phase() == StackPhase.SETTLED
                 && stack.settledBefore().isPresent()
                 && stack.revisions().getLast().restores().isEmpty()) {
-            steps.add("If this release is wrong, undo it with: stackctl rollback " + stack.name());
+            steps.add(new NextStep("If this release is wrong, undo it with", "stackctl rollback " + stack.name()));
         }
         return steps;
     }
 
-    private String paragraph(List<String> lines) {
-        return lines.isEmpty()
-                ? ""
-                : lines.stream().map(text -> line("", text)).collect(Collectors.joining("", "\n", ""));
+    private static String paragraph(Stream<String> lines) {
+        String text = lines.collect(Collectors.joining());
+        return text.isEmpty() ? "" : "\n" + text;
     }
 
     private String line(String prefix, String text) {

@@ -13,6 +13,8 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.Handlers;
@@ -23,6 +25,8 @@ import io.stackctl.wire.proto.ListNodesReply;
 import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.ListServicesReply;
 import io.stackctl.wire.proto.ListServicesRequest;
+import io.stackctl.wire.proto.ListStackLocksReply;
+import io.stackctl.wire.proto.ListStackLocksRequest;
 import io.stackctl.wire.proto.ListStacksReply;
 import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksReply;
@@ -31,6 +35,7 @@ import io.stackctl.wire.proto.LockStacksReply;
 import io.stackctl.wire.proto.LockStacksRequest;
 import io.stackctl.wire.proto.LogLine;
 import io.stackctl.wire.proto.LogsRequest;
+import io.stackctl.wire.proto.RollbackStackRequest;
 import io.stackctl.wire.proto.StackPhaseMessage;
 import io.stackctl.wire.proto.StackStatusMessage;
 import io.stackctl.wire.proto.WatchStackRequest;
@@ -97,6 +102,25 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
         // Unlike a manager, the simulation makes no transaction for a request that changes nothing.
         long revision = Math.min(reply.getRevision(), world.state.revision().value());
         respond(observer, reply.toBuilder().setRevision(revision).build());
+    }
+
+    @Override
+    public void rollbackStack(RollbackStackRequest message, StreamObserver<DeployReply> observer) {
+        var request = new StackRequests.Rollback(
+                handlers.id(),
+                message.getName(),
+                new RollbackIntent.BackFrom(message.getSeenRevision(), message.getSeenUnfinished()),
+                message.getAuthor(),
+                message.getMessage(),
+                message.getAllowPending());
+        var begun = handlers.query(request).orElseThrow(() -> new AssertionError(handlers.refusal()));
+        world.settle(STEP);
+        respond(observer, DeployReplies.reply(begun, message.getName(), world.state));
+    }
+
+    @Override
+    public void listStackLocks(ListStackLocksRequest request, StreamObserver<ListStackLocksReply> observer) {
+        respond(observer, ListStackLocksReply.getDefaultInstance());
     }
 
     @Override
