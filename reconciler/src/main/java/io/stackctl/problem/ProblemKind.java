@@ -22,6 +22,7 @@ public enum ProblemKind {
     VOLUME_FAILOVER(Category.VOLUME, 9),
     BACKUP(Category.BACKUP, 8),
     BACKUP_UNCOVERED(Category.BACKUP, 9),
+    CERTIFICATE_EXPIRY(Category.CLUSTER, 12),
     INTERNAL_ERROR(Category.CLUSTER, 9),
     /** Stands for a kind that a newer manager has reported to this client. */
     OTHER(Category.CLUSTER, 9);

@@ -43,6 +43,7 @@ public final class Problems {
         StandbyProblems.find(state, now, found);
         found.active.replaceAll(new Reboots(state, now)::escalateIfOverdue);
         BackupProblems.findUncovered(state, found);
+        ExpiryProblems.find(state, now, wallTime, found);
         return found;
     }
 

@@ -60,6 +60,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests tcp:// connections with a client certificate against a real in-process manager and its port. */
 @Tag("slow")
@@ -327,8 +329,42 @@ class TcpHostTest {
 
         var renewed = directory.resolve("new.pem");
         good("-H unix:///manager.sock "
-                + String.join(" ", PrintedCommand.in(run.err(), "swarm client create", "new -o " + renewed)));
+                + String.join(
+                        " ",
+                        PrintedCommand.in(
+                                run.err(), "swarm client create", "NAME -> new", "PATTERN -> shop", "-o " + renewed)));
         good("--host tcp://127.0.0.1:" + port.port() + " --certificate " + renewed + " node ls");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"29, WARNING: the client certificate , expires at", "31, the client certificate , expired at"})
+    void theRemedyForAnExpiryKeepsTheGrant(int age, String start, String verb) throws Exception {
+        var adminFile = directory.resolve("admin.pem");
+        good("-H unix:///manager.sock swarm client create admin -o " + adminFile);
+        var admin = "--host tcp://127.0.0.1:" + port.port() + " --certificate " + adminFile + " ";
+        var issued = good(admin + "swarm client create ci --role deploy --stack shop --stack blog"
+                + " --allow network=proxy -o -");
+        assertThat(issued.err()).contains("with role deploy for stacks shop, blog");
+        Files.writeString(directory.resolve("ci.pem"), issued.out());
+        good("context create prod --host tcp://127.0.0.1:" + port.port() + " --certificate "
+                + directory.resolve("ci.pem"));
+        assertThat(good("--context prod ls").err()).doesNotContain("expire");
+        var aged = ClientChannel.Shown.made(request -> authority.issue(
+                request,
+                new Operator(new ClientId("old"), CLUSTER),
+                Duration.ofDays(30),
+                Instant.now().minus(Duration.ofDays(age))));
+        var heading = issued.out().lines().findFirst().orElseThrow();
+        Files.writeString(kept(), heading + "\n" + aged.chain() + aged.key() + trust.root());
+
+        var advice = run("--context prod ls").err();
+
+        assertThat(advice).startsWith(start).contains(verb, "--allow network=proxy --valid 30d");
+        var inDirectory = "ci-after -> " + directory.resolve("ci-after");
+        var create = String.join(" ", PrintedCommand.in(advice, "swarm client create", inDirectory));
+        assertThat(good(admin + create).err()).contains("with role deploy for stacks shop, blog");
+        good(String.join(" ", PrintedCommand.in(advice, "context update", inDirectory)));
+        assertThat(good("--context prod ls").err()).doesNotContain("expire");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.stackctl.cli.client;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.connection.CertificateHeading;
 import io.stackctl.cli.client.connection.ClientCertificate;
 import io.stackctl.cli.client.connection.ClientKey;
 import io.stackctl.cli.client.connection.ClusterException;
@@ -87,11 +88,7 @@ public final class CertificateClient {
 
     static IssuedCertificate issued(ClientKey key, IssueClientCertificateReply reply) throws DecodeException {
         var client = TrustCodec.client(reply.getClient());
-        var heading = "Client certificate " + client.name() + " (" + client.id() + ") of swarm "
-                + reply.getClusterId() + ", valid until " + client.expires()
-                + (client.grant().isAdmin()
-                        ? ". This file grants full control of the swarm: protect it like a root SSH key."
-                        : ". It was issued with " + client.grant().text() + ": protect it like a password.");
+        var heading = CertificateHeading.text(client, reply.getClusterId());
         return new IssuedCertificate(
                 client,
                 reply.getClusterId(),

@@ -6,6 +6,7 @@ import io.stackctl.cli.client.call.ClusterTarget;
 import io.stackctl.cli.client.call.ClusterTarget.Failover;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.client.connection.TcpConnection;
 import io.stackctl.template.TerminalText;
 import io.stackctl.wire.PastedSecrets;
 import java.nio.charset.StandardCharsets;
@@ -88,10 +89,21 @@ public record CommandContext(
         if (hasEmptySelection()) {
             printNotice("WARNING: --host or --context is empty, so this command uses " + describeCluster());
         }
+        checkCertificate();
         var target = new ClusterTarget(
                 hosts(), contextName().map(contexts()::managersFile), failover, environment, this::printNotice);
         var client = connector.connectTo(target).withWaitNotices(this::printNotice);
         return globals.stale ? client.withStaleReads(this::printNotice) : client;
+    }
+
+    /** Warns once, however often the command connects. */
+    private void checkCertificate() throws CommandException, ClusterException {
+        if (globals.certificateChecked || !(host() instanceof HostAddress.Tcp tcp)) {
+            return;
+        }
+        var owner = globals.certificate.isEmpty() ? contextName() : Optional.<String>empty();
+        TcpConnection.checkExpiry(tcp, owner).ifPresent(this::printNotice);
+        globals.certificateChecked = true;
     }
 
     /** An unset shell variable produces such a command line. It is accepted, because scripts may rely on the default. */

@@ -13,6 +13,9 @@ import picocli.CommandLine.ScopeType;
 
 /** Options that every command accepts, before or after the command name. */
 public final class GlobalOptions {
+    /** Whether this command has already checked when its client certificate expires. */
+    volatile boolean certificateChecked;
+
     public static final String HOST_VARIABLE = "STACKCTL_HOST";
     public static final String CONTEXT_VARIABLE = "STACKCTL_CONTEXT";
     public static final String CERTIFICATE_VARIABLE = Program.CERTIFICATE_VARIABLE;

@@ -4,9 +4,13 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.trust.NodeCertificate;
+import io.stackctl.node.trust.TrustException;
+import io.stackctl.problem.ExpiryProblems;
 import io.stackctl.problem.HealthyServices;
 import io.stackctl.problem.Problems;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -34,6 +38,7 @@ public final class ProblemMonitor {
         ClusterState current = withQuarantines(state.get());
         Problems problems =
                 Bug.attempt(() -> Problems.of(current, now, wallTime, cache), bug -> afterBug(current, bug));
+        rootExpiry(current).ifPresent(expires -> ExpiryProblems.findRoot(expires, wallTime, problems));
         if (!term.equals(loop.leaderTerm())) {
             term = loop.leaderTerm();
             termNoticedAt = now;
@@ -42,6 +47,17 @@ public final class ProblemMonitor {
             problems.awaitRediscovery();
         }
         return problems;
+    }
+
+    /** A root that cannot be parsed must not silence the other checks. */
+    private static Optional<Instant> rootExpiry(ClusterState current) {
+        try {
+            return current.trust().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(NodeCertificate.expires(current.trust().get().root()));
+        } catch (TrustException unreadable) {
+            return Optional.empty();
+        }
     }
 
     /** Data that quarantines a stack can break these checks too, which must not silence all monitoring at once. */

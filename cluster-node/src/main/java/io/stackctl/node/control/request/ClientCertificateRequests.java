@@ -13,6 +13,7 @@ import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.limits.ClientLimits;
 import io.stackctl.node.trust.JoinToken;
 import io.stackctl.policy.Permission;
+import io.stackctl.problem.ClientValidity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Requests that add, update and revoke client certificates. Expired certificates are removed with the next change. */
+/** Requests that add, update and revoke client certificates. A change removes the expired ones that are no longer reported. */
 public final class ClientCertificateRequests {
     private ClientCertificateRequests() {}
 
@@ -111,7 +112,7 @@ public final class ClientCertificateRequests {
     }
 
     static Trust withClient(Trust trust, Trust.Client client, Request.Context context) {
-        return trust.withClients(Stream.concat(unexpired(trust, context).stream(), Stream.of(client))
+        return trust.withClients(Stream.concat(retained(trust, context).stream(), Stream.of(client))
                 .toList());
     }
 
@@ -153,7 +154,7 @@ public final class ClientCertificateRequests {
                     nameOrId,
                     matches.isEmpty() ? Optional.of("no such client certificate: " + nameOrId) : Optional.empty()));
         }
-        var updated = trust.map(current -> unexpired(current, context)).orElse(List.of()).stream()
+        var updated = trust.map(current -> retained(current, context)).orElse(List.of()).stream()
                 .flatMap(client -> selected.contains(client.id()) ? replacement.apply(client) : Stream.of(client))
                 .toList();
         List<Change> changes = trust.isEmpty() || selected.isEmpty()
@@ -176,6 +177,14 @@ public final class ClientCertificateRequests {
                 .filter(client -> client.id().value().startsWith(nameOrId))
                 .toList();
         return byName.isEmpty() && byPrefix.size() == 1 ? byPrefix : byName;
+    }
+
+    /** An expired certificate grants nothing, but its problem needs the grant for the remedy. */
+    private static List<Trust.Client> retained(Trust trust, Request.Context context) {
+        return trust.clients().stream()
+                .filter(client -> context.now().isBefore(client.expires())
+                        || ClientValidity.of(client).needsAttention(context.now()))
+                .toList();
     }
 
     private static List<Trust.Client> unexpired(Trust trust, Request.Context context) {

@@ -31,8 +31,14 @@ public final class ClientCertificate {
     private final PrivateKey key;
     private final List<X509Certificate> chain;
     private final List<X509Certificate> roots;
+    private final Optional<CertificateHeading> heading;
 
-    private ClientCertificate(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> roots) {
+    private ClientCertificate(
+            PrivateKey key,
+            List<X509Certificate> chain,
+            List<X509Certificate> roots,
+            Optional<CertificateHeading> heading) {
+        this.heading = heading;
         this.key = key;
         this.chain = List.copyOf(chain);
         this.roots = List.copyOf(roots);
@@ -87,7 +93,7 @@ public final class ClientCertificate {
                     + " is not a client certificate: it must contain a certificate, its key and the swarm's root "
                     + "certificate, as written by stackctl swarm client create");
         }
-        var parsed = new ClientCertificate(key.get(), chain, roots);
+        var parsed = new ClientCertificate(key.get(), chain, roots, CertificateHeading.read(text));
         if (!parsed.subjectAttribute("OU").equals(CLIENT_ORGANIZATIONAL_UNIT)) {
             throw refused(source + " contains a certificate that was not issued to a client: "
                     + chain.getFirst().getSubjectX500Principal().getName());
@@ -113,13 +119,15 @@ public final class ClientCertificate {
         return chain.getFirst().getNotAfter().toInstant();
     }
 
-    /** Throws if the certificate has expired. */
-    public void checkNotExpired(String source, Instant now) throws ClusterException {
+    /** Throws if the certificate has expired. {@code context} is the context that it belongs to. */
+    public void checkNotExpired(String source, Optional<String> context, Instant now) throws ClusterException {
         if (!now.isBefore(expires())) {
-            throw refused("the client certificate " + source + " expired at " + expires() + "; this host's clock reads "
-                    + now.truncatedTo(java.time.temporal.ChronoUnit.SECONDS)
-                    + ". Create a new certificate with: stackctl swarm client create");
+            throw refused(new CertificateExpiry(this, source, context).refusal(now));
         }
+    }
+
+    Optional<CertificateHeading> heading() {
+        return heading;
     }
 
     PrivateKey key() {

@@ -61,7 +61,8 @@ public final class ManagerTrust extends X509ExtendedTrustManager {
                     host
                             + " is not trusted: its certificate is invalid or does not chain to the root certificate in the "
                             + "client certificate file. If the swarm's root certificate was rotated, create a new client "
-                            + "certificate with: stackctl swarm client create (" + untrusted.getMessage() + ")");
+                            + "certificate with: stackctl swarm client create (" + untrusted.getMessage()
+                            + "). Without --role and --stack, it is an admin certificate");
         }
         if (!organization.equals(cluster)) {
             throw wrongCluster();

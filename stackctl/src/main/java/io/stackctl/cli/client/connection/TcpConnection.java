@@ -17,6 +17,7 @@ import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
@@ -49,11 +50,38 @@ public final class TcpConnection {
 
     /** Reads the host's client certificate, which must be valid. */
     public static ClientCertificate certificate(HostAddress.Tcp host) throws ClusterException {
+        var certificate = read(host);
+        certificate.checkNotExpired(source(host), Optional.empty(), Instant.now());
+        return certificate;
+    }
+
+    /**
+     * Returns a warning if the host's client certificate expires soon, and throws if it has expired.
+     *
+     * @param context the context that the certificate belongs to
+     */
+    public static Optional<String> checkExpiry(HostAddress.Tcp host, Optional<String> context) throws ClusterException {
+        ClientCertificate certificate;
+        try {
+            certificate = read(host);
+        } catch (ClusterException unusable) {
+            // Connecting reports this.
+            return Optional.empty();
+        }
+        var now = Instant.now();
+        certificate.checkNotExpired(source(host), context, now);
+        return new CertificateExpiry(certificate, source(host), context).warning(now);
+    }
+
+    private static String source(HostAddress.Tcp host) {
+        return host.certificatePem().isPresent()
+                ? "$STACKCTL_CERTIFICATE"
+                : host.certificate().orElseThrow().toString();
+    }
+
+    private static ClientCertificate read(HostAddress.Tcp host) throws ClusterException {
         if (host.certificatePem().isPresent()) {
-            var source = "$STACKCTL_CERTIFICATE";
-            var certificate = ClientCertificate.parse(host.certificatePem().get(), source);
-            certificate.checkNotExpired(source, Instant.now());
-            return certificate;
+            return ClientCertificate.parse(host.certificatePem().get(), source(host));
         }
         var file = host.certificate()
                 .orElseThrow(
@@ -61,9 +89,7 @@ public final class TcpConnection {
                                 Reason.REFUSED,
                                 host + " requires a client certificate: specify its file with --certificate or "
                                         + "$STACKCTL_CERTIFICATE. An operator can create one with: stackctl swarm client create"));
-        var certificate = ClientCertificate.read(file);
-        certificate.checkNotExpired(file.toString(), Instant.now());
-        return certificate;
+        return ClientCertificate.read(file);
     }
 
     private static String explain(IOException failure) {

@@ -29,7 +29,8 @@ public final class TlsErrors {
                         Reason.REFUSED,
                         "the manager rejected the client certificate: either it has expired according to the "
                                 + "manager's clock, or the swarm's root certificate was rotated after it was issued. Create a "
-                                + "new certificate with: stackctl swarm client create (" + cause.getMessage() + ")"));
+                                + "new certificate with: stackctl swarm client create (" + cause.getMessage()
+                                + "). Without --role and --stack, it is an admin certificate"));
             }
         }
         return unimplemented(status);

@@ -68,9 +68,8 @@ public final class ContextCertificate {
 
     private static String readPem(CommandContext context, Path file) throws CommandException, ClusterException {
         var certificate = ClientCertificate.read(file);
-        if (!context.clock().instant().isBefore(certificate.expires())) {
-            throw CommandException.error("the client certificate " + file + " expired at " + certificate.expires());
-        }
+        certificate.checkNotExpired(
+                file.toString(), Optional.empty(), context.clock().instant());
         try {
             return Files.readString(file);
         } catch (IOException failure) {
@@ -100,6 +99,7 @@ public final class ContextCertificate {
     }
 
     public static String summary(Trust.Client client) {
-        return "client certificate " + client.name() + " (" + client.id() + ") is valid until " + client.expires();
+        return "client certificate " + client.name() + " (" + client.id() + ") is valid until " + client.expires()
+                + ", with " + client.grant().text();
     }
 }

@@ -26,6 +26,10 @@ public final class ContextRenewal {
             throw CommandException.error("context \"" + before.name() + "\" has no client certificate to renew");
         }
         var old = ClientCertificate.read(tcp.certificate().get());
+        old.checkNotExpired(
+                tcp.certificate().get().toString(),
+                Optional.of(before.name()),
+                context.clock().instant());
         replace(before, after, lifetime);
         try (var client = context.connector().connect(context.contexts().host(before.name()))) {
             for (var removed : client.certificates().revoke(List.of(old.id()))) {

@@ -85,7 +85,9 @@ public final class CreateClientCommand implements Callable<Integer> {
                         "refusing to print a private key to a terminal: specify a file with -o, or redirect the output");
             }
             try (var client = context.connect()) {
-                context.print(client.certificates().issue(name, lifetime, grant).text());
+                var issued = client.certificates().issue(name, lifetime, grant);
+                context.print(issued.text());
+                context.printNotice(ContextCertificate.summary(issued.client()));
             }
             return ExitCode.SUCCESS.number();
         }
