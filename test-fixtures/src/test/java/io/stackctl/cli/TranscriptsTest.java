@@ -207,8 +207,8 @@ class TranscriptsTest {
                 "$ stackctl " + String.join(" ", arguments) + "\n" + output.toString(StandardCharsets.UTF_8);
         assertThat(code).as(transcript).isEqualTo(expectedCode);
         // These durations depend on the speed of the machine.
-        return transcript.replaceAll("(converged in|waiting up to|  timeout) \\d[\\w.]*", "$1 TIME")
-                + "(exit code " + code + ")\n";
+        return transcript.replaceAll("(converged in|waiting up to|  timeout) \\d[\\w.]*", "$1 TIME") + "(exit code "
+                + code + ")\n";
     }
 
     private static void assertTranscript(String name, String transcript) throws IOException {
