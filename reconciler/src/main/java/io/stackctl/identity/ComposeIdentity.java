@@ -1,7 +1,9 @@
 package io.stackctl.identity;
 
 import io.stackctl.cluster.Slot;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DockerSocket;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLabels;
@@ -36,6 +38,12 @@ public final class ComposeIdentity {
 
     /** The host name of a container whose spec sets none. Empty if the engine must choose it. */
     public static Optional<String> defaultHostname(ServiceSpec spec, Slot slot) {
+        // Programs take the host name for their container's ID, but stored data may depend on the stable name.
+        return usesDockerApi(spec) && !mayKeepData(spec) ? Optional.empty() : stableHostname(spec, slot);
+    }
+
+    /** The name that DNS has for a container whose spec sets no host name, even if its host name is its ID. */
+    public static Optional<String> stableHostname(ServiceSpec spec, Slot slot) {
         boolean inherited = spec.container().access().namespaces().uts().isPresent()
                 || SharedNamespaces.of(spec).containsKey(SharedNamespaces.Kind.NETWORK)
                 || spec.networks().stream()
@@ -83,6 +91,22 @@ public final class ComposeIdentity {
         return spec.networks().stream()
                 .flatMap(attachment -> attachment.aliases().stream())
                 .filter(alias -> !spec.name().endsWith("_" + alias));
+    }
+
+    private static boolean usesDockerApi(ServiceSpec spec) {
+        return spec.container().mounts().stream().anyMatch(ComposeIdentity::isDockerSocket)
+                || spec.container().command().environment().stream()
+                        .anyMatch(variable -> variable.startsWith("DOCKER_HOST="));
+    }
+
+    private static boolean mayKeepData(ServiceSpec spec) {
+        return AnonymousVolumes.mounts(spec).stream()
+                .filter(mount -> !mount.readOnly() && !isDockerSocket(mount))
+                .anyMatch(mount -> mount instanceof MountSpec.Bind || mount instanceof MountSpec.Volume);
+    }
+
+    private static boolean isDockerSocket(MountSpec mount) {
+        return mount instanceof MountSpec.Bind bind && bind.source().endsWith("/docker.sock");
     }
 
     private static String asHostname(String name) {

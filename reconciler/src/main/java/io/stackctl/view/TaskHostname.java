@@ -35,7 +35,7 @@ final class TaskHostname {
         return spec.container()
                 .naming()
                 .hostname()
-                .or(() -> ComposeIdentity.defaultHostname(spec, task.slot()))
+                .or(() -> ComposeIdentity.stableHostname(spec, task.slot()))
                 .filter(_ -> !isOneOff(spec))
                 .flatMap(text -> text.contains("{{")
                         ? task.node()

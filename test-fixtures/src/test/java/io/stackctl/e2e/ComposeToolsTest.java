@@ -143,6 +143,28 @@ class ComposeToolsTest {
     }
 
     @Test
+    void aToolFindsItselfAndFollowsAnEndedContainerThatItStarts() throws IOException {
+        Path project = project("chores", """
+                services:
+                  tool: {image: "%1$s", volumes: ["/var/run/docker.sock:/var/run/docker.sock"]}
+                  job: {image: "%1$s", container_name: nightly}
+                """.formatted(TestImages.IDLE));
+        good(project, "up");
+
+        String hostname = good(project, "api inspect -f '{{.Config.Hostname}}' chores-tool-1");
+        assertThat(good(project, "api inspect -f '{{.Id}}' chores-tool-1")).startsWith(hostname);
+        good(project, "api rm $(api create --volumes-from nightly:ro " + TestImages.IDLE + ")");
+
+        // Ofelia starts the container by its ID, and polls that ID until the run has ended.
+        String id = good(project, "api inspect -f '{{.Id}}' nightly");
+        good(project, "api kill " + id);
+        await(project, "tool ps chores", "Failed");
+        assertThat(good(project, "api start " + id + " >&2; api inspect -f '{{.State.Running}}' " + id))
+                .isEqualTo("true");
+        good(project, "tool rm --yes chores");
+    }
+
+    @Test
     void anotherProjectOfTheSameNameIsNamedWithItsLeftovers() throws IOException {
         String file = "services: {%s: {image: '" + TestImages.IDLE + "', restart: always}}";
         good(project("one/docker", file.formatted("mailer")), "up");

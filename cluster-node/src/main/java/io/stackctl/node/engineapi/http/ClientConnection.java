@@ -141,7 +141,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
         path.get()
                 .container()
-                .filter(name -> name.length() != CONTAINER_ID_LENGTH)
+                .filter(name -> name.length() != CONTAINER_ID_LENGTH
+                        || server.endpoints().hasSuccessor(name))
                 .ifPresentOrElse(
                         name -> {
                             Thread.ofVirtual().name("docker-api").start(() -> resolveAndDispatch(request, name));

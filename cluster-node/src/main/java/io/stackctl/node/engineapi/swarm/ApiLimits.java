@@ -28,5 +28,14 @@ final class ApiLimits {
     /** How many removed networks an event stream remembers. */
     static final int MAX_REMOVED_NETWORKS = 256;
 
+    /** How long a start of an ended container waits for the container that replaces it. */
+    static final Duration SUCCESSOR_WAIT = Duration.ofSeconds(30);
+
+    /** How often that start asks the engine for the new container. */
+    static final Duration SUCCESSOR_POLL_INTERVAL = Duration.ofMillis(200);
+
+    /** How many IDs of ended containers lead to their successors. The oldest is forgotten first. */
+    static final int MAX_SUCCESSORS = 1024;
+
     private ApiLimits() {}
 }

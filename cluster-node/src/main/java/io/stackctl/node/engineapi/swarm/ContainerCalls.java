@@ -26,8 +26,10 @@ final class ContainerCalls implements SwarmEndpoints.Group {
     private static final String MODE = "NetworkMode";
 
     private final NetworkResolver networks;
+    private final ProjectContainers projects;
 
-    ContainerCalls(NetworkResolver networks) {
+    ContainerCalls(NetworkResolver networks, ProjectContainers projects) {
+        this.projects = projects;
         this.networks = networks;
     }
 
@@ -67,7 +69,8 @@ final class ContainerCalls implements SwarmEndpoints.Group {
         for (var reference : references(container)) {
             awaitAttachableBacking(reference).ifPresent(backing -> backings.put(reference, backing));
         }
-        if (backings.isEmpty()) {
+        boolean renamed = ContainerReferences.translate(container.path("HostConfig"), projects::resolve);
+        if (backings.isEmpty() && !renamed) {
             return ApiResponse.Proxied.UNCHANGED;
         }
         backings.forEach((reference, backing) -> translate(container, reference, backing));

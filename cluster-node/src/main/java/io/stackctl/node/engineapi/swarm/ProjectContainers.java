@@ -13,16 +13,20 @@ import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.TaskAssignment;
+import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Lets clients name, stop and start the containers of projects as under Compose. */
-record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine) implements SwarmEndpoints.Group {
+record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine, Successors successors)
+        implements SwarmEndpoints.Group {
     private static final Set<String> ACTIONS = Set.of("stop", "start", "restart");
 
     @Override
@@ -36,6 +40,10 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine) i
 
     /** Returns the engine's name for the container. Fails if several services of the cluster have that name. */
     Optional<String> resolve(String name) throws AmbiguousName, InterruptedException {
+        Optional<String> successor = successors.of(name);
+        if (successor.isPresent()) {
+            return successor;
+        }
         List<TaskRunner> named = cluster.taskRunners().stream()
                 .filter(runner -> ComposeIdentity.isNamed(
                         task(runner).spec(), task(runner).slot(), name))
@@ -74,16 +82,15 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine) i
     }
 
     private ApiResponse stopOrStart(ApiRequest request) throws ApiException, InterruptedException {
-        TaskRunner named = runnerOf(request.path().segments().get(1)).orElse(null);
+        String id = inspect(request.path().segments().get(1))
+                .map(found -> found.path("Id").asString(""))
+                .orElse("");
+        TaskRunner named = runnerOf(id).orElse(null);
         if (named == null) {
             return ApiResponse.Proxied.UNCHANGED;
         }
         String action = request.path().segments().getLast();
-        List<TaskRunner> slot = cluster.taskRunners().stream()
-                .filter(other ->
-                        task(other).key().service().equals(task(named).key().service())
-                                && task(other).slot().equals(task(named).slot()))
-                .toList();
+        List<TaskRunner> slot = slotOf(named);
 
         // Under Compose, a container keeps its ID when it is restarted after a crash.
         TaskRunner active = Stream.concat(Stream.of(named), slot.stream())
@@ -103,9 +110,12 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine) i
             if (!action.equals("start")) {
                 active.manualStop().announce(request.caller() + " through the Docker API");
             }
+            if (!action.equals("stop") && !active.equals(named)) {
+                successors.record(id, nameOf(named), nameOf(active));
+            }
             return new ApiResponse.Proxied(
                     Optional.empty(),
-                    Optional.of(ApiPath.withContainer(request.target(), Labels.containerName(task(active)))),
+                    Optional.of(ApiPath.withContainer(request.target(), nameOf(active))),
                     action.equals("stop") ? Optional.of(active::awaitPortsReleased) : Optional.empty());
         }
         if (action.equals("stop")) {
@@ -113,18 +123,56 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine) i
         }
 
         // An ended task never runs again, because its address and volumes may have passed to another.
+        List<TaskRunner> earlier = slot.stream().filter(this::hasStarted).toList();
         changes.startService(task(named).key().service().value());
+        awaitSuccessor(named, earlier).ifPresent(next -> successors.record(id, nameOf(named), nameOf(next)));
         return new ApiResponse.Buffered(204, Map.of(), "");
     }
 
-    private Optional<TaskRunner> runnerOf(String container) {
-        try {
-            Optional<String> id =
-                    engine.container(container).map(found -> found.path("Id").asString(""));
-            return cluster.taskRunners().stream()
-                    .filter(runner -> ProjectLifecycle.applies(task(runner).spec())
-                            && id.filter(runner.container()::hasId).isPresent())
+    /** Empty if the next task starts late or on another node. A client that polls at once would see the previous run. */
+    private Optional<TaskRunner> awaitSuccessor(TaskRunner ended, List<TaskRunner> earlier)
+            throws InterruptedException {
+        var deadline = Deadline.after(ApiLimits.SUCCESSOR_WAIT);
+        while (true) {
+            Optional<TaskRunner> next = slotOf(ended).stream()
+                    .filter(runner -> !earlier.contains(runner) && hasStarted(runner))
                     .findFirst();
+            if (next.isPresent() || deadline.hasExpired()) {
+                return next;
+            }
+            TimeUnit.NANOSECONDS.sleep(ApiLimits.SUCCESSOR_POLL_INTERVAL.toNanos());
+        }
+    }
+
+    private boolean hasStarted(TaskRunner runner) {
+        return inspect(nameOf(runner))
+                .filter(found ->
+                        !found.path("State").path("Status").asString("").equals("created"))
+                .isPresent();
+    }
+
+    private List<TaskRunner> slotOf(TaskRunner runner) {
+        return cluster.taskRunners().stream()
+                .filter(other ->
+                        task(other).key().service().equals(task(runner).key().service())
+                                && task(other).slot().equals(task(runner).slot()))
+                .toList();
+    }
+
+    private Optional<TaskRunner> runnerOf(String id) {
+        return cluster.taskRunners().stream()
+                .filter(runner -> ProjectLifecycle.applies(task(runner).spec())
+                        && runner.container().hasId(id))
+                .findFirst();
+    }
+
+    private static String nameOf(TaskRunner runner) {
+        return Labels.containerName(task(runner));
+    }
+
+    private Optional<JsonNode> inspect(String container) {
+        try {
+            return engine.container(container);
         } catch (RuntimeFailure _) {
             return Optional.empty();
         }

@@ -20,6 +20,7 @@ import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
 import io.stackctl.wire.engine.SpecReader;
 import io.stackctl.wire.engine.SubmittedJson;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -30,6 +31,8 @@ final class ServiceWrites implements SwarmEndpoints.Group {
     private static final String AUTH_HEADER = "X-Registry-Auth";
     /** An empty JSON object in base64, which clients send when they have no credentials. */
     private static final String EMPTY_AUTH = "e30";
+
+    private static final List<String> ENGINE_NETWORKS = List.of("host", "none", "bridge");
 
     private final Cluster cluster;
     private final Changes changes;
@@ -124,7 +127,9 @@ final class ServiceWrites implements SwarmEndpoints.Group {
             var submitted = new RequestObject("ServiceSpec", body);
             var spec = read(submitted, running, state);
             rejectNameOrModeChange(service, running.mode(), spec);
-            var stack = isFromComposeFile(submitted, state) ? StackLabel.of(spec.labels()) : Optional.<String>empty();
+            var stack = isFromComposeFile(submitted, running, state)
+                    ? StackLabel.of(spec.labels())
+                    : Optional.<String>empty();
             // A stopped service is reported with 0 replicas, and clients send that value back with their update.
             boolean staysStopped =
                     service.stopped() && stack.isEmpty() && spec.mode().equals(new Mode.Replicated(0));
@@ -139,17 +144,23 @@ final class ServiceWrites implements SwarmEndpoints.Group {
 
     /**
      * Whether the spec was built from a compose file and not from the service's current spec. An inspected spec has
-     * network IDs, whereas a compose file has network names. A manual update is not a stack deploy.
+     * network IDs, whereas a compose file has network names. A manual update is not a stack deploy, which never forces an update.
      */
-    private static boolean isFromComposeFile(RequestObject spec, ClusterState state) throws ApiException {
+    private static boolean isFromComposeFile(RequestObject spec, ServiceSpec running, ClusterState state)
+            throws ApiException {
         try {
-            var networks = spec.object("TaskTemplate").objects("Networks");
-            for (var network : networks) {
-                if (state.networks().contains(new NetworkId(network.text("Target")))) {
-                    return false;
-                }
+            var task = spec.object("TaskTemplate");
+            var targets = new ArrayList<String>();
+            for (var network : task.objects("Networks")) {
+                targets.add(network.text("Target"));
             }
-            return !networks.isEmpty();
+            if (targets.isEmpty()
+                    || task.number("ForceUpdate") > running.forceUpdate()
+                    || targets.stream().map(NetworkId::new).anyMatch(state.networks()::contains)) {
+                return false;
+            }
+            // The engine's own networks have no ID, but only an inspected spec names its runtime.
+            return !ENGINE_NETWORKS.containsAll(targets) || task.text("Runtime").isEmpty();
         } catch (SpecException invalid) {
             throw ApiException.of(invalid);
         }

@@ -21,6 +21,7 @@ public final class SwarmEndpoints implements Endpoints {
     private final LocalEngine engine;
     private final List<Group> groups;
     private final ProjectContainers projects;
+    private final Successors successors = new Successors();
 
     /** A group of related endpoints. */
     interface Group {
@@ -37,14 +38,14 @@ public final class SwarmEndpoints implements Endpoints {
             Cluster cluster, Changes changes, SwarmChanges swarm, Logs logs, LocalEngine engine, BackupPauses pauses) {
         this.engine = engine;
         var networks = new NetworkResolver(cluster, engine);
-        this.projects = new ProjectContainers(cluster, changes, engine);
+        this.projects = new ProjectContainers(cluster, changes, engine, successors);
         this.groups = List.of(
                 projects,
                 new ObjectCalls(cluster),
                 new SystemCalls(cluster, engine),
                 new NetworkCalls(cluster, changes, engine, networks),
                 new NetworkPrune(cluster, changes, engine, networks),
-                new ContainerCalls(networks),
+                new ContainerCalls(networks, projects),
                 new ContainerReads(cluster, engine, pauses),
                 new ServiceWrites(cluster, changes),
                 new ContentWrites(cluster, changes),
@@ -64,6 +65,11 @@ public final class SwarmEndpoints implements Endpoints {
                 .flatMap(group -> group.find(method, path.segments()).stream())
                 .findFirst()
                 .map(call -> request -> handle(call, request));
+    }
+
+    @Override
+    public boolean hasSuccessor(String id) {
+        return successors.of(id).isPresent();
     }
 
     @Override
