@@ -143,7 +143,7 @@ public final class BackupSchedule {
                         .flatMap(subject -> state
                                 .backupStatuses()
                                 .get(BackupStatus.key(job.repository(), subject))
-                                .flatMap(status -> nextAttempt(state, job, status))
+                                .flatMap(status -> nextAttempt(state, job, status, now))
                                 .stream())
                         .min(Comparator.naturalOrder())
                         .filter(at -> !at.isAfter(now))
@@ -162,7 +162,7 @@ public final class BackupSchedule {
                                 mount -> VolumeCopy.volume(state, mount.name()).hasTransferOrRestore());
     }
 
-    private static Optional<Instant> nextAttempt(ClusterState state, BackupJob job, BackupStatus status) {
+    private static Optional<Instant> nextAttempt(ClusterState state, BackupJob job, BackupStatus status, Instant now) {
         if (RepositoryDamage.isDamage(status)) {
             return Optional.empty();
         }
@@ -173,14 +173,22 @@ public final class BackupSchedule {
             return Optional.of(job.next(failure.at()).filter(retry::isAfter).orElse(retry));
         }
         return status.lastSuccess()
-                .filter(last -> status.subject().kind() == Kind.CLUSTER
-                        && state.stacks()
-                                .values()
-                                .flatMap(stack -> stack.current().stream())
-                                .anyMatch(revision -> revision.at().isAfter(last)))
+                .filter(last -> status.subject().kind() == Kind.CLUSTER && mayHaveDeployedSince(state, last, now))
                 .map(last -> last.plus(MIN_DEPLOY_BACKUP_INTERVAL))
                 .filter(afterDeploy -> status.due().filter(afterDeploy::isAfter).isEmpty())
                 .or(status::due);
+    }
+
+    /**
+     * Revisions carry the cluster time, which stays ahead once a leader's clock was. Its lead is known only as of the
+     * last transaction, so a deploy may then cause a few additional backups at doubling intervals, but is never missed.
+     */
+    private static boolean mayHaveDeployedSince(ClusterState state, Instant backup, Instant now) {
+        Duration lead = state.at().isAfter(now) ? Duration.between(now, state.at()) : Duration.ZERO;
+        return state.stacks()
+                .values()
+                .flatMap(stack -> stack.current().stream())
+                .anyMatch(revision -> revision.at().minus(lead).isAfter(backup));
     }
 
     /**

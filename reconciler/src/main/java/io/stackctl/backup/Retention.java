@@ -24,6 +24,9 @@ public final class Retention {
      */
     private static final Duration MIN_MANUAL_RETENTION = Duration.ofDays(30);
 
+    /** Snapshots carry the wall-clock time of their node, which may be somewhat ahead of the cluster time. */
+    private static final Duration MAX_SNAPSHOT_LEAD = Duration.ofHours(1);
+
     private Retention() {}
 
     /**
@@ -31,7 +34,10 @@ public final class Retention {
      * can still be backed up and has a policy that no longer retains the snapshot.
      */
     public static List<BackupSnapshot> expired(
-            ClusterState state, String repository, List<BackupSnapshot> snapshots, Instant now) {
+            ClusterState state, String repository, List<BackupSnapshot> snapshots, Instant wallTime) {
+        // The cluster time does not follow a wall clock that jumps ahead, so a backup must be old by both clocks.
+        Instant now = Collections.min(List.of(wallTime, state.at()));
+        Instant latest = Collections.min(List.of(wallTime, state.at().plus(MAX_SNAPSHOT_LEAD)));
         var jobs = new TreeMap<String, BackupJob>();
         for (var job : BackupJob.all(state)) {
             if (job.repository().equals(repository) && job.source().obstacle().isEmpty()) {
@@ -41,7 +47,7 @@ public final class Retention {
         // Ignore snapshots dated in the future: they would count as the newest and make valid snapshots expire.
         var candidates = snapshots.stream()
                 .filter(snapshot ->
-                        snapshot.isInLineOf(state) && !snapshot.time().isAfter(now))
+                        snapshot.isInLineOf(state) && !snapshot.time().isAfter(latest))
                 .sorted(BackupSnapshot.OLDEST_FIRST.reversed())
                 .toList();
         var series = new TreeMap<String, List<BackupSnapshot>>();

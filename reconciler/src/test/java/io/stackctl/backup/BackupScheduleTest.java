@@ -17,6 +17,9 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.plan.Deploys;
@@ -176,15 +179,13 @@ class BackupScheduleTest {
         deploy(Map.of("data", "schedule=@hourly; keep-last=100"));
         var all = new ArrayList<>(List.of(snapshot(-50), snapshot(-40)));
         deploy(Map.of());
-        assertThat(Retention.expired(state, "offsite", all, at(5 * week))).isEmpty();
+        assertThat(expiredAt(all, at(5 * week))).isEmpty();
 
         all.addAll(List.of(snapshot(10), snapshot(20), snapshot(30)));
-        assertThat(Retention.expired(state, "offsite", all, at(week + 9))).isEmpty();
-        all.removeAll(Retention.expired(state, "offsite", all, at(week + 10)));
+        assertThat(expiredAt(all, at(week + 9))).isEmpty();
+        all.removeAll(expiredAt(all, at(week + 10)));
         assertThat(all).map(BackupSnapshot::time).containsExactly(at(10), at(30));
-        assertThat(Retention.expired(state, "offsite", all, at(week + 11)))
-                .map(BackupSnapshot::time)
-                .containsExactly(at(10));
+        assertThat(expiredAt(all, at(week + 11))).map(BackupSnapshot::time).containsExactly(at(10));
     }
 
     @Test
@@ -620,6 +621,67 @@ class BackupScheduleTest {
         assertThat(BackupSchedule.due(state, jobs, at(4))).isEmpty();
     }
 
+    @Test
+    void aWallClockThatJumpsAheadExpiresNoAdditionalBackup() {
+        repository("offsite", Optional.empty());
+        deploy(Map.of("data", "schedule=@hourly; keep-last=1"));
+        int year = 365 * 24 * 60;
+        var tags = new ArrayList<>(new BackupSources(state).all().getFirst().tags(state, "b", true));
+        tags.add(BackupSnapshot.tag(BackupSnapshot.TIME, at(-30)));
+        var manual = BackupSnapshot.read("offsite", "a".repeat(64), tags).orElseThrow();
+        var all = List.of(manual, snapshot(-20), snapshot(-10), snapshot(year));
+
+        assertThat(Retention.expired(withClusterTime(START), "offsite", all, at(year + 1)))
+                .map(BackupSnapshot::time)
+                .containsExactly(at(-20));
+        assertThat(expiredAt(all, at(year + 1))).hasSize(3);
+    }
+
+    @Test
+    void aDeployIsBackedUpButNotEndlesslyWhileTheClusterTimeIsAhead() {
+        repository("offsite", Optional.empty());
+        int year = 365 * 24 * 60;
+        var jobs = BackupJob.all(state).stream()
+                .filter(job -> job.source().kind() == Kind.CLUSTER)
+                .toList();
+        apply(BackupSchedule.recordResult(state, jobs.getFirst(), at(0), at(0), Optional.empty()));
+        var revision = new StackRevision(
+                1,
+                at(year + 1),
+                "",
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                List.of(),
+                StackRevision.Result.SETTLED,
+                Optional.empty());
+        state = withClusterTime(revision.at())
+                .with(new Change.PutStack(new Stack(new StackId("shop"), "shop", List.of(revision), false)));
+
+        var backups = new ArrayList<Integer>();
+        for (int minute = 1; minute <= 240; minute++) {
+            if (!BackupSchedule.due(state, jobs, at(minute)).isEmpty()) {
+                backups.add(minute);
+                state = withClusterTime(at(year + minute))
+                        .with(BackupSchedule.recordResult(
+                                state, jobs.getFirst(), at(minute), at(minute), Optional.empty()));
+            }
+        }
+
+        assertThat(backups).startsWith(5).hasSizeLessThan(12);
+    }
+
+    private ClusterState withClusterTime(Instant time) {
+        return state.restoredAs(state.revision(), time);
+    }
+
+    private List<BackupSnapshot> expiredAt(List<BackupSnapshot> all, Instant now) {
+        return Retention.expired(withClusterTime(now), "offsite", all, now);
+    }
+
     private static Instant at(int minute) {
         return START.plus(Duration.ofMinutes(minute));
     }
@@ -720,9 +782,7 @@ class BackupScheduleTest {
     }
 
     private List<Instant> expired(List<BackupSnapshot> all) {
-        return Retention.expired(state, "offsite", all, START).stream()
-                .map(BackupSnapshot::time)
-                .toList();
+        return expiredAt(all, START).stream().map(BackupSnapshot::time).toList();
     }
 
     private List<CoverageGap.Reason> warnings() {
