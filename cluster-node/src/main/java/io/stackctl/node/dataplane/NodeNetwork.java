@@ -109,8 +109,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         this.retries = retries;
         this.unreachableHosts = new UnreachableHosts(
                 UnreachableHosts::responds, firewall::resetConnections, firewall::resetIpv6Connections);
-        long delay = FIREWALL_CHECK_INTERVAL.toMillis();
-        var _ = retries.scheduleWithFixedDelay(this::restoreFirewall, delay, delay, TimeUnit.MILLISECONDS);
+        RepeatedCheck.schedule(retries, FIREWALL_CHECK_INTERVAL, "check the firewall", this::restoreFirewall);
     }
 
     /**

@@ -25,6 +25,7 @@ import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.dataplane.ClientPathFile;
 import io.stackctl.node.dataplane.HostNetworkChecks;
 import io.stackctl.node.dataplane.NodeNetwork;
+import io.stackctl.node.dataplane.RepeatedCheck;
 import io.stackctl.node.dataplane.dns.DnsServer;
 import io.stackctl.node.dataplane.dns.DnsSettings;
 import io.stackctl.node.dataplane.ingress.IngressProxy;
@@ -82,7 +83,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -209,16 +209,9 @@ public final class Membership implements AutoCloseable {
                 network::dataPath,
                 new LocalState(DataFiles.desiredState(config.dataDirectory())),
                 new AgentWiring(transfers));
-        var _ = retries.scheduleWithFixedDelay(
-                tunnels::restore,
-                PollIntervals.TUNNELS.toMillis(),
-                PollIntervals.TUNNELS.toMillis(),
-                TimeUnit.MILLISECONDS);
-        var _ = retries.scheduleWithFixedDelay(
-                managers::retrySave,
-                MemberLimits.DISK_POLL_INTERVAL.toMillis(),
-                MemberLimits.DISK_POLL_INTERVAL.toMillis(),
-                TimeUnit.MILLISECONDS);
+        RepeatedCheck.schedule(retries, PollIntervals.TUNNELS, "check the tunnels", tunnels::restore);
+        RepeatedCheck.schedule(
+                retries, MemberLimits.DISK_POLL_INTERVAL, "save the list of managers", managers::retrySave);
         this.lostAddress = new LostAddressCheck(
                 identity, DataFiles.seenAddress(config.dataDirectory()), LostAddressCheck::isLocalAddress);
         watchHostNetwork();
