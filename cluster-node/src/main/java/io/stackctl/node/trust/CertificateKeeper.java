@@ -203,7 +203,6 @@ public final class CertificateKeeper implements AutoCloseable {
     private boolean needsRenewalLocked() {
         var current = credentials.certificate();
         return renewalRequested
-                || current.beginsAfter(clock.instant())
                 || desiredRole.map(desired -> !desired.matches(current)).orElse(false)
                 || issuer.map(root -> !current.chainsTo(root)).orElse(false);
     }

@@ -69,11 +69,6 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
         return Pem.certificates(chain).getFirst().getNotAfter().toInstant();
     }
 
-    /** Whether the validity has yet to begin, as when the signer's clock was ahead. */
-    boolean beginsAfter(Instant time) {
-        return chain.getFirst().getNotBefore().toInstant().isAfter(time);
-    }
-
     public boolean isValidAt(Instant time) {
         return time.isBefore(expires());
     }

@@ -107,18 +107,6 @@ class CertificateKeeperTest {
     }
 
     @Test
-    void aCertificateFromASignerWhoseClockWasAheadIsRenewedAtOnce() throws Exception {
-        var credentials = issued(Instant.now().plus(Duration.ofDays(400)), Trust.CERTIFICATE_LIFE);
-        var early = credentials.certificate();
-        try (var keeper = keeper(credentials)) {
-            keeper.start();
-            Await.until(
-                    "the certificate is renewed",
-                    () -> credentials.certificate().expires().isBefore(early.expires()));
-        }
-    }
-
-    @Test
     void anOldCertificateIsRenewedAndKept() throws Exception {
         var credentials = issued(Instant.now().minus(Duration.ofDays(100)), Duration.ofDays(110));
         new CertificateFiles(directory).write(credentials);
