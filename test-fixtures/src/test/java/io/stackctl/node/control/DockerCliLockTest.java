@@ -3,9 +3,16 @@ package io.stackctl.node.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cluster.Stack;
+import io.stackctl.fixtures.Await;
 import io.stackctl.node.engineapi.calls.ControlChanges;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.NetworkSpec;
@@ -17,6 +24,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +52,17 @@ final class DockerCliLockTest {
         return new NetworkSpec("demo_default", "overlay", new TreeMap<>(), false, false, labels, List.of());
     }
 
+    private static Channel counting(Channel channel, AtomicInteger calls) {
+        return ClientInterceptors.intercept(channel, new ClientInterceptor() {
+            @Override
+            public <Q, R> ClientCall<Q, R> interceptCall(
+                    MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+                calls.incrementAndGet();
+                return next.newCall(method, options);
+            }
+        });
+    }
+
     @Test
     void aCallWaitsForTheClientThatDeploysTheStack() throws Exception {
         CompletableFuture<String> made;
@@ -58,7 +77,8 @@ final class DockerCliLockTest {
             assertThat(refused.getStatus().getDescription()).startsWith("stack demo is locked by ann (deploy) since ");
 
             made = new CompletableFuture<>();
-            var changes = new ControlChanges(world.control().getChannel());
+            var attempts = new AtomicInteger();
+            var changes = new ControlChanges(counting(world.control().getChannel(), attempts));
             Thread.ofVirtual().start(() -> {
                 try {
                     made.complete(changes.createNetwork(network()));
@@ -66,6 +86,11 @@ final class DockerCliLockTest {
                     made.completeExceptionally(failure);
                 }
             });
+            Await.until(
+                    "the call was refused and repeated",
+                    Duration.ofSeconds(20),
+                    () -> attempts.get() >= 2 || made.isDone());
+            assertThat(made).isNotDone();
         }
         assertThat(made.get(20, TimeUnit.SECONDS)).isNotEmpty();
         assertThat(world.state().stacks().values().map(Stack::name)).containsExactly("demo");
