@@ -5,7 +5,6 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollDatagramChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -65,11 +64,6 @@ public final class EventLoops implements AutoCloseable {
     /** Whether the sockets use epoll and so support its extra options. */
     public boolean isEpoll() {
         return epoll;
-    }
-
-    /** Returns the class of listening TCP sockets, for builders that create their own. */
-    public Class<? extends ServerChannel> serverSocketType() {
-        return epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
     /** Returns the class of TCP connections, for builders that create their own. */

@@ -126,11 +126,6 @@ public final class NodePort implements AutoCloseable {
         return services.names();
     }
 
-    /** Removes all services and keeps the port open. */
-    public void removeAllServices() {
-        services.clear();
-    }
-
     /** Closes the connections of callers whose certificates are no longer authorized by the state. */
     public void closeUnauthorized(ClusterState newest) {
         connections.closeUnauthorized(newest, clock.instant());
@@ -162,10 +157,6 @@ public final class NodePort implements AutoCloseable {
 
         List<String> names() {
             return methods.keySet().stream().sorted().toList();
-        }
-
-        void clear() {
-            methods.clear();
         }
 
         @Override
