@@ -7,6 +7,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.release.Release;
 import io.stackctl.report.ReleaseFacts.WitnessedTask;
 import io.stackctl.rollout.ServiceVerdict;
@@ -265,7 +266,7 @@ public final class FailureCauses {
             case RolloutCause.ReleaseFailed failed -> "another service failed in revision " + failed.failedRevision();
             case RolloutCause.ReleaseCanceled _ -> "the release was canceled";
             case RolloutCause.TaskFailed _ -> prefix + "a new task failed, and is no longer in the task history";
-            default -> prefix + cause.text();
+            default -> prefix + TaskError.redactProbeOutput(cause.text());
         };
         return FailureCause.withoutTask(service, summary);
     }
@@ -288,7 +289,8 @@ public final class FailureCauses {
                 .or(() -> stopped.map(this::cause))
                 .or(() -> tasks.firstWitnessed().map(this::describe))
                 .or(() -> facts.history().flatMap(this::undoneByReportedRevision))
-                .orElseGet(() -> FailureCause.withoutTask(Optional.empty(), undone.reason()));
+                .orElseGet(
+                        () -> FailureCause.withoutTask(Optional.empty(), TaskError.redactProbeOutput(undone.reason())));
     }
 
     /** A client reads the history after the status, so the history may already have a later revision. */

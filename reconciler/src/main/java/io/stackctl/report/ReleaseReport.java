@@ -1,11 +1,16 @@
 package io.stackctl.report;
 
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Stack;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -71,8 +76,12 @@ public record ReleaseReport(
     }
 
     private static List<ServingReplicas> serving(ReleaseFacts facts, Optional<String> failedService) {
+        Set<NodeId> downNodes = facts.status().nodes().stream()
+                .filter(node -> node.status().state() == Node.State.DOWN)
+                .map(Node::id)
+                .collect(Collectors.toCollection(TreeSet::new));
         return facts.status().services().stream()
-                .flatMap(service -> ServingReplicas.of(service, facts).stream())
+                .flatMap(service -> ServingReplicas.of(service, facts, downNodes).stream())
                 .sorted(Comparator.comparing((ServingReplicas replicas) -> !replicas.isDown())
                         .thenComparing(ServingReplicas::isComplete)
                         .thenComparing(replicas -> !failedService.equals(Optional.of(replicas.service())))

@@ -1,6 +1,6 @@
 package io.stackctl.report;
 
-import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.ServiceVerdict;
@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -27,7 +28,7 @@ public record ServingReplicas(String service, String shortName, long desired, Li
     }
 
     /** Empty for a service that is not meant to serve now, such as a job or a stopped service. */
-    static Optional<ServingReplicas> of(ServiceState service, ReleaseFacts facts) {
+    static Optional<ServingReplicas> of(ServiceState service, ReleaseFacts facts, Set<NodeId> downNodes) {
         StackStatus status = facts.status();
         if (service.service().removing()
                 || service.service().preDeploy()
@@ -37,7 +38,7 @@ public record ServingReplicas(String service, String shortName, long desired, Li
         }
         var counts = new LinkedHashMap<TaskVersion, Integer>();
         service.tasks().stream()
-                .filter(task -> serves(task, status.nodes()))
+                .filter(task -> serves(task, downNodes))
                 .sorted(Comparator.comparing(Task::version))
                 .forEach(task -> counts.merge(TaskVersion.ofServing(task, service, facts), 1, Integer::sum));
         var shares = new ArrayList<Share>();
@@ -49,13 +50,11 @@ public record ServingReplicas(String service, String shortName, long desired, Li
                 shares));
     }
 
-    private static boolean serves(Task task, List<Node> nodes) {
+    private static boolean serves(Task task, Set<NodeId> downNodes) {
         return task.alive()
                 && task.serving() instanceof Serving.In
                 && !task.status().processExited()
-                && nodes.stream()
-                        .noneMatch(node -> node.status().state() == Node.State.DOWN
-                                && task.node().equals(Optional.of(node.id())));
+                && task.node().filter(downNodes::contains).isEmpty();
     }
 
     public int count() {

@@ -116,7 +116,8 @@ class RevisionCommandsTest {
                         "    image        web:1 -> web:2",
                         "! drift: worker deploy.replicas is 6 in the cluster, 4 in revision 42",
                         "! drift: mail was removed manually, but is part of revision 42",
-                        "Placement: ok (node-a 2)",
+                        "Placement: estimated (node-a 2)",
+                        "! not checked: the order, nodes, pending tasks and downtime of this rollout, because the manager is older than version 1.4",
                         "Plan: 0 to create, 2 to change (6 tasks restart), 1 to remove.   plan 7d1c0a52b1e94f30");
     }
 
@@ -167,6 +168,24 @@ class RevisionCommandsTest {
 
         assertThat(diff().out()).contains("Placement: estimated (node-a 2)", "! not checked: the order, nodes");
         assertThat(diff("-o", "json").out()).contains("\"checked\": false");
+    }
+
+    @Test
+    void aRolloutThatStallsIsNotPlacedOk() {
+        examplePlan();
+        forecast(Forecast.Extent.STALLED, false);
+
+        assertThat(diff().out()).contains("Placement: incomplete (node-a 2)\n! the rollout would not finish");
+    }
+
+    @Test
+    void aPlanWithoutARevisionHasTheWarningsOfItsForecast() {
+        var placement = new PlacementPreview(List.of(), List.of(new PlacementPreview.Waiting("web", 1, "no node")));
+        cluster.plan =
+                PlanCodec.toMessage(new StackPlan("demo", "7d1c", 42, 42, List.of(), List.of(), placement, List.of()));
+        forecast(Forecast.Extent.BUSY, false);
+
+        assertThat(diff().out()).contains("! placement: 1 task of web would stay pending: no node", "! not checked:");
     }
 
     @Test

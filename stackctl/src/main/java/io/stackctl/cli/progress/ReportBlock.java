@@ -27,15 +27,16 @@ public final class ReportBlock {
                 report,
                 report.cause()
                         .map(cause -> quoted(cause.checkOutput().isEmpty() ? log : cause.checkOutput()))
-                        .orElse(List.of()));
+                        .orElse(List.of()),
+                report.waits());
     }
 
-    /** Leaves out what containers have written. */
+    /** Leaves out what containers have written, and the waits, which can quote a health check's output. */
     public static List<String> withoutOutput(ReleaseReport report) {
-        return render(report, List.of());
+        return render(report, List.of(), List.of());
     }
 
-    private static List<String> render(ReleaseReport report, List<String> quoted) {
+    private static List<String> render(ReleaseReport report, List<String> quoted, List<String> waits) {
         var cause = new ArrayList<String>();
         report.cause().map(FailureCause::summary).ifPresent(cause::add);
         cause.addAll(quoted);
@@ -49,7 +50,7 @@ public final class ReportBlock {
                 lines,
                 "Rollback:",
                 report.rollbackFailure().map(FailureCause::summary).stream().toList());
-        add(lines, "Waiting:", limited(report.waits()));
+        add(lines, "Waiting:", limited(waits));
         add(lines, "Serving:", serving(report.serving()));
         add(lines, "Note:", report.notes());
         add(lines, "Next:", report.next().stream().map(NextStep::text).toList());

@@ -20,6 +20,8 @@ import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Subject;
 import io.stackctl.report.Expectation;
+import io.stackctl.report.ReleaseFacts;
+import io.stackctl.report.ReleaseReport;
 import io.stackctl.report.RolloutWaits;
 import io.stackctl.report.StackStatus;
 import io.stackctl.spec.Rollout;
@@ -31,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TimeZone;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class UpdateProgressTest {
@@ -128,6 +131,16 @@ class UpdateProgressTest {
                 .singleElement()
                 .asString()
                 .contains("health check fails: /bin/sh: curl: not found");
+    }
+
+    @Test
+    void anAnnotationLacksTheOutputOfTheCheck() {
+        var report = ReleaseReport.afterTimeout(ReleaseFacts.of(FAILING_CHECK, Optional.empty(), new TreeMap<>()));
+
+        assertThat(String.join("\n", ReportBlock.lines(report, List.of()))).contains("health check fails: /bin/sh");
+        assertThat(String.join("\n", ReportBlock.withoutOutput(report)))
+                .contains("has not passed its health check")
+                .doesNotContain("curl");
     }
 
     @Test

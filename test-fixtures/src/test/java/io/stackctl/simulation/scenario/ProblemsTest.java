@@ -144,13 +144,14 @@ class ProblemsTest {
         steps.deploy("unhealthy good:1");
         steps.begin("unhealthy good:2");
         String start = "revision 2 failed: unhealthy: 1 task failed to start: ";
+        String serving = "; serving: unhealthy 2 of 2, on good:1 (revision 1)";
         for (String output : List.of("password=hunter2", "a\nhunter2: dockerexec: unhealthy container")) {
-            assertThat(problemsAfter(new TaskError.Unhealthy(output))).containsExactly(start + "unhealthy");
+            assertThat(problemsAfter(new TaskError.Unhealthy(output))).containsExactly(start + "unhealthy" + serving);
             assertThat(problemsAfter(new TaskError.StoppedUnhealthy(1, output)))
-                    .containsExactly(start + "task: non-zero exit (1): unhealthy");
+                    .containsExactly(start + "task: non-zero exit (1): unhealthy" + serving);
         }
         assertThat(problemsAfter(new TaskError.Other("pull unhealthy: denied")))
-                .containsExactly(start + "pull unhealthy: denied; serving: unhealthy 2 of 2, on good:1 (revision 1)");
+                .containsExactly(start + "pull unhealthy: denied" + serving);
     }
 
     /** The problem messages if the only service's rollout ends with a task that has this error. */

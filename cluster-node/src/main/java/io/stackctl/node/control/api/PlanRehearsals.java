@@ -5,6 +5,7 @@ import io.stackctl.node.control.containment.Bug;
 import io.stackctl.outage.Downtime;
 import io.stackctl.outage.Outages;
 import io.stackctl.outage.ServingHistory;
+import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.rehearsal.Forecast;
 import io.stackctl.rehearsal.Rehearsal;
@@ -45,7 +46,8 @@ final class PlanRehearsals {
 
     /** Returns the plan's message, with what its rehearsal shows or why there was none. */
     PlanMessage describe(ClusterState state, StackPlan plan) throws InterruptedException {
-        if (plan.isEmpty()) {
+        // An empty plan can still list tasks that a running rollout will replace.
+        if (plan.isEmpty() && plan.steps().stream().allMatch(PlanStep.Keep.class::isInstance)) {
             return withDowntime(PlanCodec.toMessage(plan), Downtime.NONE);
         }
         if (!turns.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {

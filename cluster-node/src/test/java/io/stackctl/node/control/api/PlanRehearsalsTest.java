@@ -54,6 +54,20 @@ final class PlanRehearsalsTest {
     }
 
     @Test
+    void anEmptyPlanIsRehearsedOnlyWhileItsRolloutStillReplacesTasks() throws Exception {
+        deploy(web());
+        assertThat(new PlanRehearsals().describe(state, plan(web())).hasForecast())
+                .isFalse();
+        state = state.with(plan(web().image("web:2")).changes());
+        StackPlan again = plan(web().image("web:2"));
+
+        PlanMessage message = new PlanRehearsals().describe(state, again);
+
+        assertThat(again.isEmpty()).isTrue();
+        assertThat(message.getDowntime().getOutagesCount()).isEqualTo(1);
+    }
+
+    @Test
     void aReplicaLimitMakesSomeReplicasStopFirst() {
         deploy(web().replicas(2));
         RehearsedPlan rehearsed = rehearse(

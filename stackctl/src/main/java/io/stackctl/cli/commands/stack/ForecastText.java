@@ -88,6 +88,20 @@ final class ForecastText {
     }
 
     List<String> placement() {
+        var lines = new ArrayList<String>();
+        nodes().ifPresent(lines::add);
+        lines.addAll(warnings());
+        return lines;
+    }
+
+    /** The tasks that find no node, and what the plan is not certain of. */
+    List<String> warnings() {
+        var lines = new ArrayList<>(problems());
+        caveat().ifPresent(lines::add);
+        return lines;
+    }
+
+    private List<String> problems() {
         var problems = new ArrayList<String>();
         plan.placement()
                 .waiting()
@@ -97,11 +111,7 @@ final class ForecastText {
                 .flatMap(known -> known.services().stream())
                 .filter(TaskChanges::lacksNodes)
                 .forEach(tasks -> problems.add(withoutNodes(tasks)));
-        var lines = new ArrayList<String>();
-        nodes(problems.isEmpty()).ifPresent(lines::add);
-        lines.addAll(problems);
-        forecast.flatMap(known -> caveat(known.extent())).ifPresent(lines::add);
-        return lines;
+        return problems;
     }
 
     private String withoutNodes(TaskChanges tasks) {
@@ -111,25 +121,34 @@ final class ForecastText {
                 + (tasks.removed() == 0 ? "it would have no task" : "its " + tasks(tasks.removed()) + " would stop");
     }
 
-    private Optional<String> nodes(boolean placesAll) {
+    private Optional<String> nodes() {
+        boolean placesAll = problems().isEmpty() && !hasExtent(Forecast.Extent.STALLED);
+        boolean observed = hasExtent(Forecast.Extent.COMPLETE);
         String nodes = plan.placement().nodes().stream()
                 .map(count -> count.node() + " " + count.tasks())
                 .collect(Collectors.joining(", "));
         if (nodes.isEmpty()) {
-            return placesAll ? Optional.of("Placement: no task starts") : Optional.empty();
+            return placesAll && observed ? Optional.of("Placement: no task starts") : Optional.empty();
         }
-        boolean estimated =
-                forecast.filter(known -> !known.extent().isRehearsed()).isPresent();
-        String verdict = estimated ? "estimated" : "ok";
+        String verdict = observed ? "ok" : "estimated";
         return Optional.of("Placement: " + (placesAll ? verdict : "incomplete") + " (" + nodes + ")"
                 + (forecast.filter(Forecast::nodesMayDiffer).isPresent()
                         ? "; the nodes may differ, because several tasks change at once"
                         : ""));
     }
 
-    private static Optional<String> caveat(Forecast.Extent extent) {
+    private boolean hasExtent(Forecast.Extent extent) {
+        return forecast.filter(known -> known.extent() == extent).isPresent();
+    }
+
+    private Optional<String> caveat() {
         String unchecked = "! not checked: the order, nodes, pending tasks and downtime of this rollout, because ";
-        return switch (extent) {
+        if (forecast.isEmpty()) {
+            return plan.summary().restartedTasks() == 0
+                    ? Optional.empty()
+                    : Optional.of(unchecked + "the manager is older than version 1.4");
+        }
+        return switch (forecast.get().extent()) {
             case COMPLETE -> Optional.empty();
             case STALLED -> Optional.of("! the rollout would not finish, even if every new task works");
             case TOO_LARGE -> Optional.of(unchecked + "it is too long to rehearse");

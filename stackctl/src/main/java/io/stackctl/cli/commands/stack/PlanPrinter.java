@@ -106,6 +106,7 @@ public final class PlanPrinter {
             addDrift();
             lines.addAll(notes);
             addVolumes();
+            lines.addAll(forecast.warnings());
             addDowntime();
             return lines;
         }
