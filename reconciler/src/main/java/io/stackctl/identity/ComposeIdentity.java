@@ -64,6 +64,13 @@ public final class ComposeIdentity {
                         || chosenNames(spec).anyMatch(name::equals));
     }
 
+    /** Whether the name is the slot's {@code PROJECT-SERVICE-1}, rather than one that the file chose. */
+    public static boolean hasGeneratedName(ServiceSpec spec, Slot slot, String name) {
+        return generatedName(spec, slot)
+                .filter(generated -> name.equals(generated) || name.equals(asHostname(generated)))
+                .isPresent();
+    }
+
     /** Whether the name means a container of the service in any replica, including one that does not exist yet. */
     public static boolean hasContainerNamed(ServiceSpec spec, String name) {
         Matcher numbered = REPLICA_SUFFIX.matcher(name);

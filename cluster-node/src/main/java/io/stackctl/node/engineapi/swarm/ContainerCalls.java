@@ -69,7 +69,8 @@ final class ContainerCalls implements SwarmEndpoints.Group {
         for (var reference : references(container)) {
             awaitAttachableBacking(reference).ifPresent(backing -> backings.put(reference, backing));
         }
-        boolean renamed = ContainerReferences.translate(container.path("HostConfig"), projects::resolve);
+        boolean renamed = ContainerReferences.translate(
+                container.path("HostConfig"), name -> projects.resolve(name, NameUse.SHARING));
         if (backings.isEmpty() && !renamed) {
             return ApiResponse.Proxied.UNCHANGED;
         }

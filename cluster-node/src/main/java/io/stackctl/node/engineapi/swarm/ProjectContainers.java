@@ -1,7 +1,6 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.Desired;
-import io.stackctl.identity.ComposeIdentity;
 import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -39,20 +38,19 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine, S
     }
 
     /** Returns the engine's name for the container. Fails if several services of the cluster have that name. */
-    Optional<String> resolve(String name) throws AmbiguousName, InterruptedException {
+    Optional<String> resolve(String name, NameUse use) throws AmbiguousName, InterruptedException {
         Optional<String> successor = successors.of(name);
         if (successor.isPresent()) {
             return successor;
         }
         List<TaskRunner> named = cluster.taskRunners().stream()
-                .filter(runner -> ComposeIdentity.isNamed(
-                        task(runner).spec(), task(runner).slot(), name))
+                .filter(runner -> use.matches(task(runner).spec(), task(runner).slot(), name))
                 .toList();
         Optional<TaskAssignment> newest = named.stream()
                 .max(Comparator.comparing(ProjectContainers::isActive)
                         .thenComparing(runner -> task(runner).version()))
                 .map(ProjectContainers::task);
-        if (newest.isEmpty() || belongsToEngine(name, newest.get())) {
+        if (newest.isEmpty() || belongsToEngine(name, newest.get(), use)) {
             return Optional.empty();
         }
         ContainerNames.requireUnambiguous(
@@ -65,16 +63,10 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine, S
         return newest.map(Labels::containerName);
     }
 
-    /**
-     * A container that really has the name wins only if it runs, because Compose leaves stopped ones behind. A task of
-     * the deploy role never wins, because it could otherwise receive an admin's commands for another container.
-     */
-    private boolean belongsToEngine(String name, TaskAssignment task) {
+    private boolean belongsToEngine(String name, TaskAssignment task, NameUse use) {
         try {
             return engine.container(name)
-                    .filter(other -> task.spec().submitted().scope().isPresent()
-                            || (other.path("Name").asString("").equals("/" + name)
-                                    && other.path("State").path("Running").asBoolean(false)))
+                    .filter(other -> use.prefers(other, task.spec(), name))
                     .isPresent();
         } catch (RuntimeFailure _) {
             return true;

@@ -74,7 +74,7 @@ public final class SwarmEndpoints implements Endpoints {
 
     @Override
     public Optional<String> containerName(String name) throws AmbiguousName, InterruptedException {
-        return projects.resolve(name);
+        return projects.resolve(name, NameUse.COMMAND);
     }
 
     private ApiResponse handle(Call call, ApiRequest request) throws InterruptedException {

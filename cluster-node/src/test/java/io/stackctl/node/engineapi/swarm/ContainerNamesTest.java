@@ -1,5 +1,6 @@
 package io.stackctl.node.engineapi.swarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +24,7 @@ import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.engineapi.http.AmbiguousName;
+import io.stackctl.spec.DeployScope;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.Pictures;
@@ -88,6 +90,28 @@ class ContainerNamesTest {
                 .hasMessageContaining("prod_db, staging_db");
         assertThatCode(() -> ContainerNames.requireUnambiguous("postgres", List.of(PRODUCTION), Optional.empty()))
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    void aStoppedContainerKeepsItsNameForSharingButNotForCommands() {
+        var stopped = Bodies.JSON.readTree("{\"Name\": \"/postgres\", \"State\": {\"Running\": false}}");
+
+        assertThat(NameUse.SHARING.prefers(stopped, PRODUCTION, "postgres")).isTrue();
+        assertThat(NameUse.COMMAND.prefers(stopped, PRODUCTION, "postgres")).isFalse();
+        // The engine also finds a container whose ID begins with the name.
+        assertThat(NameUse.SHARING.prefers(stopped, PRODUCTION, "db")).isFalse();
+    }
+
+    @Test
+    void aTaskOfTheDeployRoleIsSharedOnlyUnderItsGeneratedName() {
+        var scope = new DeployScope(List.of("prod"), List.of());
+        var restricted = PRODUCTION.withSubmitted(PRODUCTION.submitted().withScope(Optional.of(scope)));
+        var slot = new Slot.Replica(1);
+
+        assertThat(NameUse.SHARING.matches(restricted, slot, "postgres")).isFalse();
+        assertThat(NameUse.SHARING.matches(restricted, slot, "prod-db-1")).isTrue();
+        assertThat(NameUse.SHARING.matches(PRODUCTION, slot, "postgres")).isTrue();
+        assertThat(NameUse.COMMAND.matches(restricted, slot, "postgres")).isTrue();
     }
 
     private static void checkOnWorker(Pictures pictures, String name) throws AmbiguousName {
