@@ -1,6 +1,7 @@
 package io.stackctl.problem;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Trust;
 import java.time.Duration;
@@ -47,7 +48,13 @@ public final class ExpiryProblems {
         return trust.clients().stream()
                 .anyMatch(other -> other.name().equals(client.name())
                         && other.expires().isAfter(client.expires())
+                        && canStandIn(other.grant(), client.grant())
                         && !ClientValidity.of(other).isShortLived());
+    }
+
+    /** Only a wildcard matches the {@code *} of an old pattern, so a pattern that covers it covers all of its stacks. */
+    private static boolean canStandIn(Grant later, Grant old) {
+        return later.role() == old.role() && old.stacks().stream().allMatch(later::covers);
     }
 
     private static Problem ofClient(Trust.Client client, Instant wallTime) {

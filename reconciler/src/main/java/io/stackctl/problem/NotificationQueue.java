@@ -34,9 +34,7 @@ public final class NotificationQueue {
         }
         for (var problem : problems.forWebhooks()) {
             var known = open.get(problem.key());
-            boolean begins = known == null
-                    ? open.size() < ProblemLimits.MAX_OPEN_PROBLEMS
-                    : known.occurrence() != problem.occurrence();
+            boolean begins = known == null ? open.size() < ProblemLimits.MAX_OPEN_PROBLEMS : recurs(known, problem);
             if (begins && queue.size() < ProblemLimits.MAX_QUEUE_SIZE) {
                 queue.add(new Webhook.Notification(ids.next(), false, problem, now));
                 open.put(problem.key(), problem);
@@ -49,6 +47,13 @@ public final class NotificationQueue {
                 new ArrayList<>(open.values()),
                 queue,
                 webhook.deliveries());
+    }
+
+    /** An edit of a node that is down makes its overdue reboot look recent again, which is not news. */
+    private static boolean recurs(ClusterProblem known, ClusterProblem current) {
+        return ProblemKind.ofLabel(current.kind()) == ProblemKind.NODE_DOWN
+                ? current.occurrence() > known.occurrence()
+                : current.occurrence() != known.occurrence();
     }
 
     /** Records an attempt to deliver the notification with that ID. Changes nothing unless it is the first in the queue. */

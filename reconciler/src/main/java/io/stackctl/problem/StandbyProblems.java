@@ -46,7 +46,9 @@ final class StandbyProblems {
     }
 
     private void check(StandbyGroup group) {
-        if (new Reboots(state, now).explainsStandbyDefect(group)) {
+        boolean promotionFailed =
+                group.standby().failureOf(StandbyState.Step.PROMOTION).isPresent();
+        if (!promotionFailed && new Reboots(state, now).explainsStandbyDefect(group)) {
             found.expect(ProblemKind.STANDBY, group.name());
         }
         if (group.isBusy()) {

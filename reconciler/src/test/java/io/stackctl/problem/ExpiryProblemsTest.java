@@ -72,6 +72,20 @@ class ExpiryProblemsTest {
     }
 
     @Test
+    void onlyACertificateWithTheSameRoleAndAllTheStacksIsAReplacement() {
+        assertThat(problemsAfterIssuing(Grant.Role.VIEW, "shop*")).hasSize(1);
+        assertThat(problemsAfterIssuing(Grant.Role.ADMIN)).hasSize(1);
+        assertThat(problemsAfterIssuing(Grant.Role.DEPLOY, "shop", "blog")).hasSize(1);
+        assertThat(problemsAfterIssuing(Grant.Role.DEPLOY, "shop*", "blog")).isEmpty();
+        assertThat(problemsAfterIssuing(Grant.Role.DEPLOY, "*")).isEmpty();
+    }
+
+    private static List<Problem> problemsAfterIssuing(Grant.Role role, String... stacks) {
+        var later = client("b", 24, 54).withGrant(new Grant(role, List.of(stacks), List.of()));
+        return Problems.of(cluster(12, client("a", 0, 30), later), day(25)).active();
+    }
+
+    @Test
     void shortLivedAndLongExpiredCertificatesAreNotReported() {
         assertThat(Problems.of(cluster(12, client("a", 0, 1)), day(1)).active()).isEmpty();
         assertThat(Problems.of(cluster(12, client("a", 0, 30)), day(44)).active())

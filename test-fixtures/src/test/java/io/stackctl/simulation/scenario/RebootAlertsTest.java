@@ -3,9 +3,12 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Webhook;
+import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.problem.NotificationQueue;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
@@ -17,6 +20,7 @@ import io.stackctl.simulation.operator.OperatorScenario;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +98,44 @@ class RebootAlertsTest {
         assertThat(cluster.sent())
                 .containsExactly("firing node-down", "firing node-down", "firing volume-wait", "firing service-down");
         assertThat(cluster.webhook.queue().get(1).problem().message()).contains("not returned within 15 minutes");
+    }
+
+    @Test
+    void drainingANodeThatIsOverdueDoesNotReportItAgain() {
+        var cluster = new WatchedCluster(3, DATABASE);
+        NodeId off = cluster.otherNode();
+        cluster.shutDown(off, 5000);
+        cluster.pass(1000);
+        assertThat(cluster.sent()).containsExactly("firing node-down", "firing node-down");
+        var now = cluster.world.now;
+        var drained = cluster.world.state.nodes().get(off).orElseThrow().with(Node.Availability.DRAIN, now);
+        var state = cluster.world.state.with(new Change.PutNode(drained));
+
+        for (var time : List.of(now, now.plusSeconds(1000))) {
+            cluster.webhook = NotificationQueue.updated(cluster.webhook, Problems.of(state, time), time, () -> "id");
+        }
+
+        assertThat(cluster.sent()).filteredOn("firing node-down"::equals).hasSize(2);
+    }
+
+    @Test
+    void aFailedPromotionAlertsDuringAReboot() {
+        var cluster = new WatchedCluster(2, DATABASE + STANDBY);
+        cluster.steps.scenario.operator.standbys.broken.addAll(cluster.world.agents.keySet());
+        cluster.shutDown(cluster.home(), 700);
+        cluster.pass(120);
+        assertThat(cluster.sent()).containsExactly("firing node-down");
+        var now = cluster.world.now;
+        var volume = cluster.world.state.volumes().get("a_data").orElseThrow();
+        var failure = new StandbyState.Failure(
+                StandbyState.Step.PROMOTION, cluster.otherNode().value(), now, 1, "no space left");
+        var failed = volume.withStandby(volume.standby().map(standby -> standby.withFailure(Optional.of(failure))));
+
+        var problems = Problems.of(cluster.world.state.with(new Change.PutVolume(failed)), now);
+
+        assertThat(NotificationQueue.updated(cluster.webhook, problems, now, () -> "id")
+                        .queue())
+                .anyMatch(sent -> sent.problem().message().contains("does not fail over"));
     }
 
     @ParameterizedTest
