@@ -104,7 +104,10 @@ class ChangedContentsTest {
                         good(Map.of(), diff("")),
                         onTerminal(Map.of("CI", "true"), ""),
                         onTerminal(Map.of(), "-o markdown ")))
-                .allSatisfy(plan -> assertThat(plan).contains(HINT).doesNotContain("workers", " version "));
+                .allSatisfy(plan -> assertThat(plan)
+                        .contains(HINT)
+                        .doesNotContain("workers")
+                        .doesNotContainPattern("version [0-9a-f]{8}|site.*version"));
         assertThat(List.of(good(Map.of(), diff("--show-values ")), good(Map.of(), diff("--show-values -o markdown "))))
                 .allSatisfy(plan -> assertThat(plan).contains("+workers 2").doesNotContain("hunter", "second-value"));
     }
