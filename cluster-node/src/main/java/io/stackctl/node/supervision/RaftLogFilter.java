@@ -16,7 +16,7 @@ public final class RaftLogFilter extends PrintStream {
     static final Duration REPEAT_INTERVAL = Duration.ofMinutes(10);
     private static final int MAX_REMEMBERED = 200;
 
-    /** The group is the kind of failure and the peer. */
+    /** Captures the kind of failure and the address of the manager, which together identify a repetition. */
     private static final Pattern FAILED_ATTEMPT = Pattern.compile(
             " (?:Replicator|AbstractClientService|NodeImpl) - (?:Node \\S+ )?((?:Fail to issue RPC to |Heartbeat to peer "
                     + "|Fail to connect |Fail to init sending channel to |Fail to check install snapshot connection to "
