@@ -5,11 +5,10 @@ import io.stackctl.node.dataplane.conntrack.ConnectionSelector;
 import io.stackctl.node.dataplane.tunnel.Inet;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
+import java.net.InetAddress;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -21,15 +20,18 @@ import java.util.function.ToIntFunction;
  * setup, so a client that keeps sending from one port would stay pinned to a task that is long gone.
  */
 /** Finds UDP flows that the kernel still sends to targets that are no longer in the node's nftables table. */
-final class StaleConnections {
+final class StaleConnections<A extends Comparable<A>> {
     private static final int DNS_PORT = 53;
 
     private final List<ConnectionSelector> selectors = new ArrayList<>();
+    private final Function<A, InetAddress> inet;
 
-    private StaleConnections() {}
+    private StaleConnections(Function<A, InetAddress> inet) {
+        this.inet = inet;
+    }
 
     static List<ConnectionSelector> between(NodeRules before, NodeRules after) {
-        var stale = new StaleConnections();
+        var stale = new StaleConnections<Ipv4Address>(Inet::of);
         for (var bridge : after.bridges()) {
             before.bridges().stream()
                     .filter(previous -> previous.name().equals(bridge.name()))
@@ -42,6 +44,20 @@ final class StaleConnections {
         stale.addPorts(
                 ports(before, PortRules::transitPort, PortRules::transitTargets),
                 ports(after, PortRules::transitPort, PortRules::transitTargets));
+        return List.copyOf(stale.selectors);
+    }
+
+    static List<ConnectionSelector> between(Ipv6Rules before, Ipv6Rules after) {
+        var stale = new StaleConnections<Ipv6Address>(Inet::of);
+        for (var bridge : after.bridges()) {
+            before.bridges().stream()
+                    .filter(previous -> previous.name().equals(bridge.name()))
+                    .map(Ipv6Bridge::services)
+                    .findFirst()
+                    .ifPresent(services -> services.forEach((service, tasks) ->
+                            stale.addService(service, tasks, bridge.services().getOrDefault(service, List.of()))));
+        }
+        stale.addPorts(ports(before), ports(after));
         return List.copyOf(stale.selectors);
     }
 
@@ -78,56 +94,31 @@ final class StaleConnections {
 
     /** Returns the flows that were not translated and so end at the address itself. */
     private static ConnectionSelector untranslated(Ipv4Address address, int port) {
-        return udpServedBy(address).sentTo(Inet.of(address)).sentToPort(port);
+        return ConnectionSelector.udpServedBy(Inet.of(address))
+                .sentTo(Inet.of(address))
+                .sentToPort(port);
     }
 
-    private static ConnectionSelector udpServedBy(Ipv4Address replyAddress) {
-        return ConnectionSelector.udpServedBy(Inet.of(replyAddress));
-    }
-
-    private void addServices(
-            Table<Ipv4Address, List<Ipv4Address>> before, Table<Ipv4Address, List<Ipv4Address>> after) {
+    private void addServices(Table<A, List<A>> before, Table<A, List<A>> after) {
         before.forEachChange(
                 after,
                 (address, tasks) -> addService(address, before.get(address).orElse(List.of()), tasks),
                 address -> addService(address, before.get(address).orElse(List.of()), List.of()));
     }
 
-    private void addService(Ipv4Address service, List<Ipv4Address> before, List<Ipv4Address> after) {
-        removed(before, after).forEach(task -> selectors.add(udpServedBy(task).sentTo(Inet.of(service))));
+    private void addService(A service, List<A> before, List<A> after) {
+        servedByRemoved(before, after).forEach(flows -> selectors.add(flows.sentTo(inet.apply(service))));
     }
 
-    private void addPorts(Map<Integer, List<Ipv4Address>> before, Map<Integer, List<Ipv4Address>> after) {
-        before.forEach((port, targets) -> removed(targets, after.getOrDefault(port, List.of()))
-                .forEach(target -> selectors.add(udpServedBy(target).sentToPort(port))));
+    private void addPorts(Map<Integer, List<A>> before, Map<Integer, List<A>> after) {
+        before.forEach((port, targets) -> servedByRemoved(targets, after.getOrDefault(port, List.of()))
+                .forEach(flows -> selectors.add(flows.sentToPort(port))));
     }
 
-    private static <T extends Comparable<T>> SortedSet<T> removed(Collection<T> before, Collection<T> after) {
+    private List<ConnectionSelector> servedByRemoved(List<A> before, List<A> after) {
         var removed = new TreeSet<>(before);
         after.forEach(removed::remove);
-        return removed;
-    }
-
-    /** {@link #between(NodeRules, NodeRules)} for IPv6. */
-    static List<ConnectionSelector> between(Ipv6Rules before, Ipv6Rules after) {
-        var stale = new ArrayList<ConnectionSelector>();
-        for (var bridge : before.bridges()) {
-            after.bridges().stream()
-                    .filter(current -> current.name().equals(bridge.name()))
-                    .forEach(current -> bridge.services()
-                            .forEach((service, tasks) -> removed(
-                                            tasks, current.services().getOrDefault(service, List.of()))
-                                    .forEach(task -> stale.add(udpServedBy(task).sentTo(Inet.of(service))))));
-        }
-        var ports = ports(after);
-        ports(before)
-                .forEach((port, tasks) -> removed(tasks, ports.getOrDefault(port, List.of()))
-                        .forEach(task -> stale.add(udpServedBy(task).sentToPort(port))));
-        return stale;
-    }
-
-    private static ConnectionSelector udpServedBy(Ipv6Address replyAddress) {
-        return ConnectionSelector.udpServedBy(Inet.of(replyAddress));
+        return removed.stream().map(inet).map(ConnectionSelector::udpServedBy).toList();
     }
 
     private static Map<Integer, List<Ipv6Address>> ports(Ipv6Rules rules) {
