@@ -1,14 +1,7 @@
 package io.stackctl.node.io;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.invoke.MethodHandle;
+import java.nio.LongBuffer;
 import java.nio.file.Path;
 
 /**
@@ -60,40 +53,29 @@ public record DiskUsage(long bytes, long freeBytes, long inodes, long freeInodes
 
     /** Measures the file system that contains the path. Java's own API does not report inodes. */
     public static DiskUsage of(Path path) throws IOException {
-        int result;
-        long[] fields;
-        try (var arena = Arena.ofConfined()) {
-            var struct = arena.allocate(JAVA_LONG, Statvfs.LONGS);
-            result = (int) Statvfs.CALL.invokeExact(arena.allocateFrom(path.toString()), struct);
-            fields = struct.toArray(JAVA_LONG);
-        } catch (Throwable bug) {
-            throw new IllegalStateException(bug);
+        try (var libc = new Libc()) {
+            Libc.Buffer struct = libc.allocate(Statvfs.BYTES);
+            if (libc.attempt(Libc.Function.STATVFS, libc.path(path), struct.address()) != 0) {
+                throw new IOException("cannot read the free space of " + path);
+            }
+            LongBuffer fields = struct.bytes().asLongBuffer();
+            long block = fields.get(Statvfs.FRSIZE);
+            return new DiskUsage(
+                    block * fields.get(Statvfs.BLOCKS),
+                    block * fields.get(Statvfs.BAVAIL),
+                    fields.get(Statvfs.FILES),
+                    fields.get(Statvfs.FAVAIL));
         }
-        if (result != 0) {
-            throw new IOException("cannot read the free space of " + path);
-        }
-        long block = fields[Statvfs.FRSIZE];
-        return new DiskUsage(
-                block * fields[Statvfs.BLOCKS],
-                block * fields[Statvfs.BAVAIL],
-                fields[Statvfs.FILES],
-                fields[Statvfs.FAVAIL]);
     }
 
-    /** The C function {@code statvfs}, and the positions of the fields in its struct on 64-bit Linux. */
+    /** The positions of the fields in {@code struct statvfs} on 64-bit Linux. */
     private static final class Statvfs {
         static final int FRSIZE = 1;
         static final int BLOCKS = 2;
         static final int BAVAIL = 4;
         static final int FILES = 5;
         static final int FAVAIL = 7;
-        static final int LONGS = 32;
-
-        @SuppressWarnings("restricted") // The daemon is started with native access.
-        static final MethodHandle CALL = Linker.nativeLinker()
-                .downcallHandle(
-                        Linker.nativeLinker().defaultLookup().findOrThrow("statvfs"),
-                        FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
+        static final int BYTES = 256;
 
         private Statvfs() {}
     }

@@ -1,24 +1,15 @@
 package io.stackctl.node.agent.process;
 
+import io.stackctl.node.io.Libc;
+import io.stackctl.node.io.Libc.Function;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /** Runs code in the network namespace of another process. Sockets that it opens stay in that namespace. */
 public final class NetworkNamespace {
-    private static final int O_CLOEXEC = 0x80000;
     private static final int CLONE_NEWNET = 0x40000000;
-
-    private static final MethodHandle OPEN = function("open", ValueLayout.ADDRESS, ValueLayout.JAVA_INT);
-    private static final MethodHandle SETNS = function("setns", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
-    private static final MethodHandle CLOSE = function("close", ValueLayout.JAVA_INT);
 
     private NetworkNamespace() {}
 
@@ -50,23 +41,15 @@ public final class NetworkNamespace {
     }
 
     private static boolean enter(String pid) {
-        try (var arena = Arena.ofConfined()) {
-            int file = (int) OPEN.invokeExact(arena.allocateFrom("/proc/" + pid + "/ns/net"), O_CLOEXEC);
+        try (var libc = new Libc()) {
+            long file = libc.attempt(
+                    Function.OPENAT, Libc.AT_FDCWD, libc.string("/proc/" + pid + "/ns/net"), Libc.O_CLOEXEC);
             if (file < 0) {
                 return false;
             }
-            int result = (int) SETNS.invokeExact(file, CLONE_NEWNET);
-            var _ = (int) CLOSE.invokeExact(file);
+            long result = libc.attempt(Function.SETNS, file, CLONE_NEWNET);
+            libc.attempt(Function.CLOSE, file);
             return result == 0;
-        } catch (Throwable impossible) {
-            throw new IllegalStateException("unexpected exception from a native call", impossible);
         }
-    }
-
-    @SuppressWarnings("restricted") // The daemon is started with native access.
-    private static MethodHandle function(String name, MemoryLayout... arguments) {
-        var linker = Linker.nativeLinker();
-        return linker.downcallHandle(
-                linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(ValueLayout.JAVA_INT, arguments));
     }
 }

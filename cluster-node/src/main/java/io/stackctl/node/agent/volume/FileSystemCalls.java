@@ -1,20 +1,15 @@
 package io.stackctl.node.agent.volume;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-
 import io.stackctl.node.io.ChildProcess;
+import io.stackctl.node.io.Libc;
+import io.stackctl.node.io.Libc.Function;
+import io.stackctl.node.io.Libc.SystemCall;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout.PathElement;
 import java.nio.file.Path;
 import java.util.List;
 
 /** The file system operations that Java's API lacks. */
 public final class FileSystemCalls {
-    private static final int AT_FDCWD = -100;
     private static final int RENAME_EXCHANGE = 2;
 
     private FileSystemCalls() {}
@@ -40,35 +35,21 @@ public final class FileSystemCalls {
     }
 
     /** Swaps two directories atomically. */
-    @SuppressWarnings("restricted") // The daemon is started with native access.
     public static void exchange(Path first, Path second) throws IOException {
-        var linker = Linker.nativeLinker();
-        var rename = linker.downcallHandle(
-                linker.defaultLookup().find("renameat2").orElseThrow(() -> cannotExchange("no renameat2")),
-                FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, JAVA_INT),
-                Linker.Option.captureCallState("errno"));
-        var layout = Linker.Option.captureStateLayout();
-        int errno;
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(layout);
-            int result = (int) rename.invokeExact(
-                    state,
-                    AT_FDCWD,
-                    arena.allocateFrom(first.toString()),
-                    AT_FDCWD,
-                    arena.allocateFrom(second.toString()),
+        try (var libc = new Libc()) {
+            libc.call(
+                    Function.SYSCALL,
+                    SystemCall.RENAMEAT2.number,
+                    Libc.AT_FDCWD,
+                    libc.path(first),
+                    Libc.AT_FDCWD,
+                    libc.path(second),
                     RENAME_EXCHANGE);
-            errno = result == 0 ? 0 : state.get(JAVA_INT, layout.byteOffset(PathElement.groupElement("errno")));
-        } catch (Throwable bug) {
-            throw new IllegalStateException(bug);
+        } catch (IOException failure) {
+            throw new IOException(
+                    "the file system cannot swap the volume's directory atomically (" + failure.getMessage()
+                            + "); remove the volume on this node first",
+                    failure);
         }
-        if (errno != 0) {
-            throw cannotExchange("errno " + errno);
-        }
-    }
-
-    private static IOException cannotExchange(String cause) {
-        return new IOException("the file system cannot swap the volume's directory atomically (" + cause
-                + "); remove the volume on this node first");
     }
 }

@@ -1,15 +1,10 @@
 package io.stackctl.node.agent.volume;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-
+import io.stackctl.node.io.Libc;
+import io.stackctl.node.io.Libc.Function;
 import io.stackctl.spec.archive.ArchiveEntry;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -29,13 +24,6 @@ public final class PinnedFile implements AutoCloseable {
     /** Permissions and the sticky bit. */
     static final int MODE_BITS = 01777;
 
-    private static final int O_PATH = 010000000;
-    private static final int O_CLOEXEC = 02000000;
-    private static final int O_NOFOLLOW =
-            System.getProperty("os.arch", "").matches("aarch64|arm.*|ppc.*") ? 0100000 : 0400000;
-    private static final MethodHandle OPEN =
-            function("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT), Linker.Option.firstVariadicArg(2));
-    private static final MethodHandle CLOSE = function("close", FunctionDescriptor.ofVoid(JAVA_INT));
     private static final Path DESCRIPTORS = descriptors();
 
     private final int descriptor;
@@ -46,12 +34,6 @@ public final class PinnedFile implements AutoCloseable {
 
     /** The numeric owner of a file on the host. */
     public record Owner(int uid, int gid) {}
-
-    @SuppressWarnings("restricted") // The daemon is started with native access.
-    private static MethodHandle function(String name, FunctionDescriptor type, Linker.Option... options) {
-        var linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().find(name).orElseThrow(), type, options);
-    }
 
     /** Uses the process ID instead of {@code /proc/self}, so that child processes can use the paths too. */
     private static Path descriptors() {
@@ -66,10 +48,9 @@ public final class PinnedFile implements AutoCloseable {
 
     private static Optional<PinnedFile> open(Path path) throws IOException {
         int descriptor;
-        try (var arena = Arena.ofConfined()) {
-            descriptor = (int) OPEN.invokeExact(arena.allocateFrom(path.toString()), O_PATH | O_NOFOLLOW | O_CLOEXEC);
-        } catch (Throwable bug) {
-            throw new IllegalStateException(bug);
+        try (var libc = new Libc()) {
+            descriptor = (int) libc.attempt(
+                    Function.OPENAT, Libc.AT_FDCWD, libc.path(path), Libc.O_PATH | Libc.O_NOFOLLOW | Libc.O_CLOEXEC);
         }
         if (descriptor < 0 && !Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException("cannot open " + path.getFileName());
@@ -191,10 +172,8 @@ public final class PinnedFile implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            CLOSE.invokeExact(descriptor);
-        } catch (Throwable bug) {
-            throw new IllegalStateException(bug);
+        try (var libc = new Libc()) {
+            libc.attempt(Function.CLOSE, descriptor);
         }
     }
 }

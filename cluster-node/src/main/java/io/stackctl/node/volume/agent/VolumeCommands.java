@@ -9,7 +9,7 @@ import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
-import io.stackctl.node.volume.mirror.CopyFailure;
+import io.stackctl.node.volume.files.CopyFailure;
 import io.stackctl.node.volume.sync.UnusableCopy;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;

@@ -1,5 +1,6 @@
 package io.stackctl.node.volume.files;
 
+import io.stackctl.node.volume.files.ContentChecksum.Content;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,7 @@ final class ArchiveComparison {
     private final ComparisonProgress progress;
 
     /** The expected contents of the files that differ. A later member of the same name may still explain them. */
-    private final TreeMap<Path, FileChecksum.Value> differences = new TreeMap<>();
+    private final TreeMap<Path, Content> differences = new TreeMap<>();
 
     ArchiveComparison(Path root, ComparisonProgress progress) {
         this.root = root;
@@ -31,10 +32,10 @@ final class ArchiveComparison {
     void compare(ArchiveMember member) throws IOException {
         progress.advanced();
         Path file = locate(member.name());
-        Optional<FileChecksum.Value> expected =
+        Optional<Content> expected =
                 member.hardLinkTo().isEmpty() ? member.contents() : linkedContents(file, locate(member.hardLinkTo()));
         differences.remove(file);
-        if (expected.isPresent() && !expected.equals(FileChecksum.read(file, progress))) {
+        if (expected.isPresent() && !expected.equals(ContentChecksum.read(file, progress))) {
             differences.put(file, expected.get());
         }
         if (differences.size() > MAX_DIFFERENCES) {
@@ -51,11 +52,11 @@ final class ArchiveComparison {
     }
 
     /** Empty if the comparison of the original has covered the link. */
-    private Optional<FileChecksum.Value> linkedContents(Path link, Path original) throws IOException {
+    private Optional<Content> linkedContents(Path link, Path original) throws IOException {
         if (differences.containsKey(original)) {
             return Optional.of(differences.get(original));
         }
-        return inode(link).equals(inode(original)) ? Optional.empty() : FileChecksum.read(original, progress);
+        return inode(link).equals(inode(original)) ? Optional.empty() : ContentChecksum.read(original, progress);
     }
 
     private static Map<String, Object> inode(Path file) throws IOException {

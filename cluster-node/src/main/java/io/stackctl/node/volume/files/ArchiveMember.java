@@ -1,5 +1,6 @@
 package io.stackctl.node.volume.files;
 
+import io.stackctl.node.volume.files.ContentChecksum.Content;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -11,14 +12,14 @@ import java.util.Optional;
  * @param hardLinkTo empty unless the member is another name of an earlier one
  * @param contents present for a regular file
  */
-record ArchiveMember(String name, String hardLinkTo, Optional<FileChecksum.Value> contents) {
+record ArchiveMember(String name, String hardLinkTo, Optional<Content> contents) {
     void write(DataOutputStream output) throws IOException {
         output.writeUTF(name);
         output.writeUTF(hardLinkTo);
         output.writeBoolean(contents.isPresent());
         if (contents.isPresent()) {
-            output.writeLong(contents.get().size());
-            output.writeInt(contents.get().crc());
+            output.writeLong(contents.get().checksum());
+            output.writeLong(contents.get().zeroTail());
         }
     }
 
@@ -26,8 +27,6 @@ record ArchiveMember(String name, String hardLinkTo, Optional<FileChecksum.Value
         return new ArchiveMember(
                 input.readUTF(),
                 input.readUTF(),
-                input.readBoolean()
-                        ? Optional.of(new FileChecksum.Value(input.readLong(), input.readInt()))
-                        : Optional.empty());
+                input.readBoolean() ? Optional.of(new Content(input.readLong(), input.readLong())) : Optional.empty());
     }
 }

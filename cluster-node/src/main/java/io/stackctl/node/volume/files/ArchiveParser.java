@@ -1,5 +1,6 @@
 package io.stackctl.node.volume.files;
 
+import io.stackctl.node.volume.files.ContentChecksum.Content;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -213,21 +214,24 @@ final class ArchiveParser implements AutoCloseable {
     private void readContents(TarHeader header, long size) throws IOException {
         require(sparseMap.unread() % 2 == 0, "an invalid sparse file");
         sparseMap.beginReading();
-        readRegion(header, new FileChecksum(size));
+        readRegion(header, size, new ContentChecksum());
     }
 
-    private void readRegion(TarHeader header, FileChecksum checksum) throws IOException {
+    private void readRegion(TarHeader header, long size, ContentChecksum checksum) throws IOException {
         if (sparseMap.unread() == 0) {
-            endMember(header, Optional.of(checksum.finish()));
+            endMember(header, Optional.of(checksum.finish(size)));
             return;
         }
         long start = sparseMap.next();
         long end = start + sparseMap.next();
         require(0 <= start && start <= end, "an invalid sparse file");
-        expect(end - start, data -> checksum.add(end - remaining, data), () -> readRegion(header, checksum));
+        expect(
+                end - start,
+                data -> checksum.add(end - remaining, data.slice()),
+                () -> readRegion(header, size, checksum));
     }
 
-    private void endMember(TarHeader header, Optional<FileChecksum.Value> contents) throws IOException {
+    private void endMember(TarHeader header, Optional<Content> contents) throws IOException {
         String hardLinkTo = header.type() == '1' ? extended.getOrDefault("linkpath", header.linkName()) : "";
         members.accept(new ArchiveMember(name(header), hardLinkTo, contents));
         extended.clear();

@@ -123,8 +123,8 @@ public final class StagedCopy implements AutoCloseable {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 Path copy = target.path().resolve(data.relativize(file));
-                if (!FileChecksum.read(file, ComparisonProgress.IGNORED)
-                        .equals(FileChecksum.read(copy, ComparisonProgress.IGNORED))) {
+                if (!ContentChecksum.read(file, ComparisonProgress.IGNORED)
+                        .equals(ContentChecksum.read(copy, ComparisonProgress.IGNORED))) {
                     throw new IOException("the contents of " + copy
                             + " differ from the original; check the disk, delete the files in " + target.path()
                             + ", and try again");

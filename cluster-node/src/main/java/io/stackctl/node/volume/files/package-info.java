@@ -1,4 +1,4 @@
-/** Archives, stages and verifies the data of this node's volumes. */
+/** Reads, archives, stages and verifies the data of this node's volumes. */
 @NullMarked
 package io.stackctl.node.volume.files;
 

@@ -4,6 +4,7 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.volume.files.CopyFailure;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.mirror.MirrorPass.Mode;
 import io.stackctl.wire.retry.Deadline;
@@ -131,14 +132,14 @@ public record ConsistentCopy(
             if (found.exact() || number == MAX_LIVE_PASSES) {
                 return pass;
             }
-            boolean allSettled = found.settlesAt().equals(Instant.MIN);
-            boolean willSettle =
-                    !allSettled && !found.changed() && !found.settlesAt().equals(Instant.MAX);
+            boolean allSettled = found.settling() instanceof Settling.Done;
             boolean converging = found.copyTime().compareTo(SHORT_COPY) > 0
                     && found.copyTime().multipliedBy(2).compareTo(previousCopyTime) < 0;
-            if (willSettle && !activeWriters().isEmpty()) {
+            if (!found.changed()
+                    && found.settling() instanceof Settling.At(var settlesAt)
+                    && !activeWriters().isEmpty()) {
                 // The limit applies if the clock has been set back.
-                Duration remaining = Duration.between(Instant.now(), found.settlesAt());
+                Duration remaining = Duration.between(Instant.now(), settlesAt);
                 TimeUnit.NANOSECONDS.sleep(Math.min(remaining.toNanos(), Mirror.CTIME_MARGIN.toNanos()));
             } else if (!allSettled && !converging) {
                 return pass;

@@ -1,6 +1,11 @@
 package io.stackctl.node.volume.mirror;
 
-import io.stackctl.node.volume.mirror.ContentChecksum.Content;
+import io.stackctl.node.io.Libc;
+import io.stackctl.node.volume.files.ContentChecksum;
+import io.stackctl.node.volume.files.ContentChecksum.Content;
+import io.stackctl.node.volume.files.CopyFailure;
+import io.stackctl.node.volume.files.FileStatus;
+import io.stackctl.node.volume.files.OpenFile;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,6 +1,9 @@
 package io.stackctl.node.volume.mirror;
 
-import io.stackctl.node.volume.mirror.Libc.Function;
+import io.stackctl.node.io.Libc;
+import io.stackctl.node.io.Libc.Function;
+import io.stackctl.node.volume.files.FileStatus;
+import io.stackctl.node.volume.files.OpenFile;
 import io.stackctl.wire.proto.PagedFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -87,8 +90,13 @@ public final class CopyUpdate implements AutoCloseable {
             // Before 3.2.4, fs.protected_regular keeps rsync from opening another user's file. It restores the owner.
             libc.call(Function.FCHOWNAT, directory.descriptor(), libc.string(file.name()), parent.uid(), -1, 0);
         }
-        libc.buffer.bytes().asLongBuffer().put(OUTDATED_TIMES);
-        libc.call(Function.UTIMENSAT, directory.descriptor(), libc.string(file.name()), libc.buffer.address(), 0);
+        libc.buffer().bytes().asLongBuffer().put(OUTDATED_TIMES);
+        libc.call(
+                Function.UTIMENSAT,
+                directory.descriptor(),
+                libc.string(file.name()),
+                libc.buffer().address(),
+                0);
     }
 
     /** Before 3.3, rsync with --inplace and --sparse keeps the old bytes where a file should end in zeros. */

@@ -1,8 +1,12 @@
 package io.stackctl.node.volume.mirror;
 
-import io.stackctl.node.volume.mirror.ContentChecksum.Content;
-import io.stackctl.node.volume.mirror.Libc.Function;
-import io.stackctl.node.volume.mirror.Libc.SystemCall;
+import io.stackctl.node.io.Libc;
+import io.stackctl.node.io.Libc.Function;
+import io.stackctl.node.io.Libc.SystemCall;
+import io.stackctl.node.volume.files.ContentChecksum;
+import io.stackctl.node.volume.files.ContentChecksum.Content;
+import io.stackctl.node.volume.files.FileStatus;
+import io.stackctl.node.volume.files.OpenFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -86,7 +90,7 @@ final class FileCopier {
         // A database changes scattered pages, and every page that is written competes with its syncs.
         for (int start = 0; start < length; ) {
             int end = start;
-            while (end < length && !libc.equal(libc.buffer, oldBlock, end, Math.min(PAGE_BYTES, length - end))) {
+            while (end < length && !libc.equal(libc.buffer(), oldBlock, end, Math.min(PAGE_BYTES, length - end))) {
                 end = Math.min(end + PAGE_BYTES, length);
             }
             start += end == start ? PAGE_BYTES : write(target, position, start, end);
@@ -96,7 +100,7 @@ final class FileCopier {
 
     private int write(OpenFile target, long position, int start, int end) throws IOException {
         return (int) libc.call(
-                Function.PWRITE, target.descriptor(), libc.buffer.address() + start, end - start, position + start);
+                Function.PWRITE, target.descriptor(), libc.buffer().address() + start, end - start, position + start);
     }
 
     /** Creates a symbolic link, device, pipe or socket. */
@@ -131,10 +135,15 @@ final class FileCopier {
         if (!status.isSymbolicLink()) {
             libc.call(Function.CHMOD, libc.string(target.path()), status.permissions());
         }
-        libc.buffer.bytes().asLongBuffer().put(new long[] {
+        libc.buffer().bytes().asLongBuffer().put(new long[] {
             status.mtimeSeconds(), status.mtimeNanos(), status.mtimeSeconds(), status.mtimeNanos()
         });
-        libc.call(Function.UTIMENSAT, OpenFile.AT_FDCWD, libc.string(target.path()), libc.buffer.address(), 0);
+        libc.call(
+                Function.UTIMENSAT,
+                Libc.AT_FDCWD,
+                libc.string(target.path()),
+                libc.buffer().address(),
+                0);
     }
 
     private void copyAttributes(String source, String target) throws IOException {
@@ -147,11 +156,16 @@ final class FileCopier {
                     Function.GETXATTR,
                     libc.string(source),
                     libc.string(name),
-                    libc.buffer.address(),
+                    libc.buffer().address(),
                     Libc.BUFFER_BYTES);
             if (result >= 0) {
                 result = libc.attempt(
-                        Function.SETXATTR, libc.string(target), libc.string(name), libc.buffer.address(), result, 0);
+                        Function.SETXATTR,
+                        libc.string(target),
+                        libc.string(name),
+                        libc.buffer().address(),
+                        result,
+                        0);
             }
             checkAttribute(name, result);
         }
@@ -164,10 +178,11 @@ final class FileCopier {
     }
 
     private List<String> attributeNames(String path) throws IOException {
-        long length = libc.attempt(Function.LISTXATTR, libc.string(path), libc.buffer.address(), Libc.BUFFER_BYTES);
+        long length = libc.attempt(
+                Function.LISTXATTR, libc.string(path), libc.buffer().address(), Libc.BUFFER_BYTES);
         if (length == 0 || length == -Libc.ENOTSUP) {
             return List.of();
         }
-        return List.of(libc.buffer.string(0, (int) libc.require(length)).split("\0"));
+        return List.of(libc.buffer().string(0, (int) libc.require(length)).split("\0"));
     }
 }

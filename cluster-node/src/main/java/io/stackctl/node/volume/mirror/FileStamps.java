@@ -1,6 +1,7 @@
 package io.stackctl.node.volume.mirror;
 
-import io.stackctl.node.volume.mirror.ContentChecksum.Content;
+import io.stackctl.node.volume.files.ContentChecksum.Content;
+import io.stackctl.node.volume.files.SplitMix;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -34,15 +35,15 @@ final class FileStamps implements AutoCloseable {
             CopiedFile.forEach(mirror, file -> {
                 OptionalLong version = index.settledVersion(file.key());
                 if (version.isPresent()) {
-                    write(output, file.key(), LongTable.hash(PROCESS, version.getAsLong()));
+                    write(output, file.key(), SplitMix.hash(PROCESS, version.getAsLong()));
                 }
                 Content content = content(index, file);
-                write(output, LongTable.hash(file.key(), CHECKSUM), content.checksum());
+                write(output, SplitMix.hash(file.key(), CHECKSUM), content.checksum());
                 if (content.zeroTail() > 0) {
                     // One more than the offset, because 0 means absent.
                     write(
                             output,
-                            LongTable.hash(file.key(), ZERO_TAIL),
+                            SplitMix.hash(file.key(), ZERO_TAIL),
                             file.status().size() - content.zeroTail() + 1);
                 }
             });
@@ -76,12 +77,12 @@ final class FileStamps implements AutoCloseable {
     }
 
     private long checksum(CopiedFile file) {
-        return values.get(LongTable.hash(file.key(), CHECKSUM));
+        return values.get(SplitMix.hash(file.key(), CHECKSUM));
     }
 
     /** Where the zeros at the end of the source's file begin; empty if it ends in another byte. */
     OptionalLong zeroTailStart(CopiedFile file) {
-        long value = values.get(LongTable.hash(file.key(), ZERO_TAIL));
+        long value = values.get(SplitMix.hash(file.key(), ZERO_TAIL));
         return value == 0 ? OptionalLong.empty() : OptionalLong.of(value - 1);
     }
 

@@ -17,14 +17,6 @@ final class LongTable implements AutoCloseable {
     /** Pairs of key and value, with linear probing. Stored keys are odd, so 0 marks a free slot. */
     private MemorySegment pairs = arena.allocate(JAVA_LONG, 2 * MIN_SLOTS);
 
-    /** Extends a hash by a value, with the SplitMix64 function. */
-    static long hash(long hash, long value) {
-        long bits = (hash ^ value) + 0x9e3779b97f4a7c15L;
-        bits = (bits ^ (bits >>> 30)) * 0xbf58476d1ce4e5b9L;
-        bits = (bits ^ (bits >>> 27)) * 0x94d049bb133111ebL;
-        return bits ^ (bits >>> 31);
-    }
-
     long get(long key) {
         return pairs.getAtIndex(JAVA_LONG, position(key) + 1);
     }

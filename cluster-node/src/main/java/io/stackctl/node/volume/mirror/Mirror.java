@@ -1,5 +1,9 @@
 package io.stackctl.node.volume.mirror;
 
+import io.stackctl.node.io.Libc;
+import io.stackctl.node.volume.files.FileStatus;
+import io.stackctl.node.volume.files.OpenFile;
+import io.stackctl.node.volume.files.SplitMix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +116,7 @@ public final class Mirror implements AutoCloseable {
         try (var libc = new Libc();
                 var root = OpenFile.root(libc, directory)) {
             FileStatus status = root.status();
-            return LongTable.hash(LongTable.hash(0, status.inode()), status.birthNanos());
+            return SplitMix.hash(SplitMix.hash(0, status.inode()), status.birthNanos());
         }
     }
 

@@ -1,6 +1,8 @@
 package io.stackctl.node.volume.mirror;
 
-import io.stackctl.node.volume.mirror.ContentChecksum.Content;
+import io.stackctl.node.volume.files.ContentChecksum.Content;
+import io.stackctl.node.volume.files.FileStatus;
+import io.stackctl.node.volume.files.SplitMix;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -19,9 +21,9 @@ final class MirrorIndex implements AutoCloseable {
 
     /** The key of a directory's entry. */
     static long key(long directory, String name) {
-        long hash = LongTable.hash(directory, '/');
+        long hash = SplitMix.hash(directory, '/');
         for (int i = 0; i < name.length(); i++) {
-            hash = LongTable.hash(hash, name.charAt(i));
+            hash = SplitMix.hash(hash, name.charAt(i));
         }
         return hash;
     }

@@ -1,5 +1,9 @@
 package io.stackctl.node.volume.mirror;
 
+import io.stackctl.node.io.Libc;
+import io.stackctl.node.volume.files.CopyFailure;
+import io.stackctl.node.volume.files.FileStatus;
+import io.stackctl.node.volume.files.OpenFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,8 +30,8 @@ final class MirrorPass {
     private long updated;
     private long copyNanos;
     private boolean changed;
-    private Instant lastWrite = Instant.MIN;
-    private Instant settlesAt = Instant.MIN;
+    private LastWrite lastWrite = new LastWrite.None();
+    private Settling settling = new Settling.Done();
 
     enum Mode {
         LIVE,
@@ -42,12 +46,11 @@ final class MirrorPass {
      *
      * @param exact whether there was nothing to do, which proves that the copy shows the instant at which the pass began
      * @param changed whether a file had a new version, and was not merely unsettled
-     * @param lastWrite the time of the newest change that the pass saw
-     * @param settlesAt when a pass can settle the remaining files; {@link Instant#MIN} if there are none, {@link Instant#MAX} for never
      */
     record Result(
-            long entries, boolean exact, boolean changed, Duration copyTime, Instant lastWrite, Instant settlesAt) {
-        static final Result EMPTY = new Result(0, true, false, Duration.ZERO, Instant.MIN, Instant.MIN);
+            long entries, boolean exact, boolean changed, Duration copyTime, LastWrite lastWrite, Settling settling) {
+        static final Result EMPTY =
+                new Result(0, true, false, Duration.ZERO, new LastWrite.None(), new Settling.Done());
 
         Result plus(Result other) {
             return new Result(
@@ -55,8 +58,8 @@ final class MirrorPass {
                     exact && other.exact,
                     changed || other.changed,
                     copyTime.plus(other.copyTime),
-                    later(lastWrite, other.lastWrite),
-                    later(settlesAt, other.settlesAt));
+                    lastWrite.later(other.lastWrite),
+                    settling.later(other.settling));
         }
     }
 
@@ -77,7 +80,7 @@ final class MirrorPass {
         } catch (IOException failure) {
             throw failureAt(name, failure);
         }
-        return new Result(visited, updated == 0, changed, Duration.ofNanos(copyNanos), lastWrite, settlesAt);
+        return new Result(visited, updated == 0, changed, Duration.ofNanos(copyNanos), lastWrite, settling);
     }
 
     private void updateDirectory(Directory directory, FileStatus status) throws IOException, InterruptedException {
@@ -222,14 +225,14 @@ final class MirrorPass {
         Instant now = Instant.now();
         // A ctime in the future stems from a clock that was set back.
         if (!status.ctime().isAfter(now)) {
-            lastWrite = later(lastWrite, status.ctime());
+            lastWrite = lastWrite.later(new LastWrite.At(status.ctime()));
         }
         if (!tracksWrites(source, status)) {
-            settlesAt = Instant.MAX;
+            settling = new Settling.Never();
             return false;
         }
         if (Duration.between(status.ctime(), now).abs().compareTo(margin) < 0) {
-            settlesAt = later(settlesAt, status.ctime().plus(margin));
+            settling = settling.later(new Settling.At(status.ctime().plus(margin)));
             return false;
         }
         return true;
@@ -246,8 +249,8 @@ final class MirrorPass {
     private void noteConcurrentWrite() {
         updated++;
         changed = true;
-        lastWrite = Instant.MAX;
-        settlesAt = later(settlesAt, Instant.now().plus(margin));
+        lastWrite = new LastWrite.DuringPass();
+        settling = settling.later(new Settling.At(Instant.now().plus(margin)));
     }
 
     private boolean tracksWrites(OpenFile file, FileStatus status) throws IOException {
@@ -274,9 +277,5 @@ final class MirrorPass {
             index.removeContent(status.get());
         }
         directory.delete(name, status.get());
-    }
-
-    private static Instant later(Instant first, Instant second) {
-        return first.isAfter(second) ? first : second;
     }
 }

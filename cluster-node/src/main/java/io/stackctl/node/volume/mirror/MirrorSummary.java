@@ -1,5 +1,9 @@
 package io.stackctl.node.volume.mirror;
 
+import io.stackctl.node.io.Libc;
+import io.stackctl.node.volume.files.CopyFailure;
+import io.stackctl.node.volume.files.FileStatus;
+import io.stackctl.node.volume.files.OpenFile;
 import io.stackctl.node.volume.files.TreeDigest;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,8 @@
 package io.stackctl.node.volume.mirror;
 
+import io.stackctl.node.volume.files.CopyFailure;
+import io.stackctl.node.volume.files.OpenFile;
+import io.stackctl.node.volume.files.SplitMix;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -24,7 +27,7 @@ final class PageHash {
 
     PageHash(long seed) {
         key = LongStream.range(0, words.length)
-                .map(index -> LongTable.hash(LongTable.hash(seed, index), seed))
+                .map(index -> SplitMix.hash(SplitMix.hash(seed, index), seed))
                 .toArray();
     }
 
@@ -54,6 +57,6 @@ final class PageHash {
             low += first * second;
             high += Math.multiplyHigh(first, second);
         }
-        return LongTable.hash(LongTable.hash(0, low), high);
+        return SplitMix.hash(SplitMix.hash(0, low), high);
     }
 }

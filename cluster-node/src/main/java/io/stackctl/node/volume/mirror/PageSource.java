@@ -1,6 +1,9 @@
 package io.stackctl.node.volume.mirror;
 
 import com.google.protobuf.ByteString;
+import io.stackctl.node.io.Libc;
+import io.stackctl.node.volume.files.FileStatus;
+import io.stackctl.node.volume.files.OpenFile;
 import io.stackctl.wire.proto.ChangedPages;
 import io.stackctl.wire.proto.PageChecksums;
 import io.stackctl.wire.proto.PagedFile;

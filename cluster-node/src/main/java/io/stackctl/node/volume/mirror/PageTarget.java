@@ -1,6 +1,9 @@
 package io.stackctl.node.volume.mirror;
 
 import com.google.protobuf.ByteString;
+import io.stackctl.node.io.Libc;
+import io.stackctl.node.volume.files.CopyFailure;
+import io.stackctl.node.volume.files.OpenFile;
 import io.stackctl.wire.proto.ChangedPages;
 import io.stackctl.wire.proto.PageChecksums;
 import io.stackctl.wire.proto.PagedFile;
@@ -26,10 +29,15 @@ record PageTarget(OpenFile file, PagedFile wanted, SyncTunnel tunnel) {
                 write(ChangedPages.parseFrom(message));
             }
         }
-        libc.buffer.bytes().asLongBuffer().put(new long[] {
+        libc.buffer().bytes().asLongBuffer().put(new long[] {
             wanted.getMtimeSeconds(), wanted.getMtimeNanos(), wanted.getMtimeSeconds(), wanted.getMtimeNanos()
         });
-        libc.call(Libc.Function.UTIMENSAT, OpenFile.AT_FDCWD, libc.string(file.path()), libc.buffer.address(), 0);
+        libc.call(
+                Libc.Function.UTIMENSAT,
+                Libc.AT_FDCWD,
+                libc.string(file.path()),
+                libc.buffer().address(),
+                0);
     }
 
     private PageChecksums readSegment(long offset) throws IOException, InterruptedException {
@@ -48,8 +56,8 @@ record PageTarget(OpenFile file, PagedFile wanted, SyncTunnel tunnel) {
         try (var pages = new InflaterInputStream(changed.getDeflated().newInput())) {
             for (long offset : changed.getOffsetsList()) {
                 int length = pages.readNBytes(page, 0, page.length);
-                libc.buffer.bytes().put(0, page);
-                libc.call(Libc.Function.PWRITE, file.descriptor(), libc.buffer.address(), length, offset);
+                libc.buffer().bytes().put(0, page);
+                libc.call(Libc.Function.PWRITE, file.descriptor(), libc.buffer().address(), length, offset);
             }
         } catch (IOException failure) {
             throw new CopyFailure("cannot write the changed pages: " + failure.getMessage());

@@ -7,6 +7,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.volume.PrivateDirectories;
 import io.stackctl.node.io.ChildProcess;
 import io.stackctl.node.io.DiskUsage;
+import io.stackctl.node.volume.files.CopyFailure;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.files.SwapObstacles;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.stackctl.node.volume.mirror;
 
+import io.stackctl.node.volume.files.FileStatus;
+import io.stackctl.node.volume.files.OpenFile;
 import java.io.IOException;
 import java.util.Optional;
 

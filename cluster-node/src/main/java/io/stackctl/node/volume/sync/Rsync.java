@@ -2,8 +2,8 @@ package io.stackctl.node.volume.sync;
 
 import com.google.protobuf.ByteString;
 import io.stackctl.node.io.ChildProcess;
-import io.stackctl.node.volume.mirror.CopyFailure;
-import io.stackctl.node.volume.mirror.CopyPacer;
+import io.stackctl.node.volume.files.CopyFailure;
+import io.stackctl.node.volume.files.CopyPacer;
 import io.stackctl.node.volume.mirror.SyncTunnel;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -222,13 +222,13 @@ class StagedCopyTest {
 
     @Test
     void bothEndsReportProgressWithinOneFile() throws Exception {
-        shell("yes | head -c 1M > source/a");
+        shell("yes | head -c 2M > source/a");
         var read = new AtomicInteger();
         var written = new AtomicInteger();
         try (var reader = new ArchiveReader(new VolumeDirectory(root.resolve("source")), false, read::incrementAndGet);
                 var staged = StagedCopy.beside(volume);
                 var writer = new ArchiveWriter(staged, volume)) {
-            var buffer = new byte[2 << 20];
+            var buffer = new byte[4 << 20];
             writer.write(Arrays.copyOf(buffer, reader.read(buffer)));
             writer.finish(written::incrementAndGet);
         }
@@ -238,7 +238,8 @@ class StagedCopyTest {
 
     @Test
     void aPathThatIsTooLongIsNotReportedAsADifference() {
-        assertThatThrownBy(() -> FileChecksum.read(root.resolve("directory/".repeat(500)), ComparisonProgress.IGNORED))
+        assertThatThrownBy(
+                        () -> ContentChecksum.read(root.resolve("directory/".repeat(500)), ComparisonProgress.IGNORED))
                 .isInstanceOf(FileSystemException.class);
     }
 
@@ -261,7 +262,7 @@ class StagedCopyTest {
         }
         assertThat(members)
                 .containsExactly(new ArchiveMember(
-                        "/a", "", FileChecksum.read(root.resolve("source/expected"), ComparisonProgress.IGNORED)));
+                        "/a", "", ContentChecksum.read(root.resolve("source/expected"), ComparisonProgress.IGNORED)));
         assertThat(root).isDirectoryNotContaining("glob:**/stackctl-sparse*");
     }
 

@@ -1,4 +1,4 @@
-package io.stackctl.node.volume.mirror;
+package io.stackctl.node.volume.files;
 
 import java.io.IOException;
 

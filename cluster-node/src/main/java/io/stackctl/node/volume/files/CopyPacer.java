@@ -1,7 +1,6 @@
-package io.stackctl.node.volume.mirror;
+package io.stackctl.node.volume.files;
 
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.stackctl.node.volume.mirror;
+package io.stackctl.node.volume.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,15 @@
-package io.stackctl.node.volume.mirror;
+package io.stackctl.node.volume.files;
 
+import io.stackctl.node.io.Libc;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Optional;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
@@ -9,7 +17,7 @@ import java.util.zip.CRC32C;
  * Computes a file's 64-bit checksum from its parts, in order. Holes need not be read, and equal written zeros. It combines
  * two CRCs, because it runs while containers are paused and has to find accidents, not forgeries.
  */
-final class ContentChecksum {
+public final class ContentChecksum {
     private static final int BLOCK_BYTES = 16 << 10;
     private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
@@ -20,9 +28,27 @@ final class ContentChecksum {
     private long sum;
 
     /** {@code checksum} is never 0. {@code zeroTail} counts the zero bytes at the end of the file. */
-    record Content(long checksum, long zeroTail) {}
+    public record Content(long checksum, long zeroTail) {}
 
-    static Content read(OpenFile file) throws IOException, InterruptedException {
+    public static Content read(OpenFile file) throws IOException, InterruptedException {
+        return read(file, ComparisonProgress.IGNORED);
+    }
+
+    /** Empty unless the path is a regular file. */
+    static Optional<Content> read(Path path, ComparisonProgress progress) throws IOException {
+        if (!isRegularFile(path)) {
+            return Optional.empty();
+        }
+        try (var libc = new Libc();
+                var file = OpenFile.of(libc, path)) {
+            return Optional.of(read(file, progress));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while reading " + path);
+        }
+    }
+
+    private static Content read(OpenFile file, ComparisonProgress progress) throws IOException, InterruptedException {
         var checksum = new ContentChecksum();
         long size = file.status().size();
         for (long position = file.nextData(0, size); position < size; position = file.nextData(position, size)) {
@@ -32,12 +58,23 @@ final class ContentChecksum {
             }
             checksum.add(position, part);
             position += part.limit();
+            progress.advanced();
         }
         return checksum.finish(size);
     }
 
+    /** Unlike {@link Files#isRegularFile}, reports errors such as a path that is too long. */
+    private static boolean isRegularFile(Path file) throws IOException {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                    .isRegularFile();
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
     /** Whatever is skipped before {@code offset} counts as zeros. */
-    void add(long offset, ByteBuffer bytes) {
+    public void add(long offset, ByteBuffer bytes) {
         skipTo(offset);
         for (int index = 0; index < bytes.limit(); ) {
             int length = Math.min(bytes.limit() - index, roomInBlock());
@@ -51,9 +88,9 @@ final class ContentChecksum {
         }
     }
 
-    Content finish(long size) {
+    public Content finish(long size) {
         skipTo(Math.ceilDiv(position, BLOCK_BYTES) * BLOCK_BYTES);
-        return new Content(LongTable.hash(sum, size) | 1, size - dataEnd);
+        return new Content(SplitMix.hash(sum, size) | 1, size - dataEnd);
     }
 
     private void skipTo(long offset) {
@@ -75,7 +112,7 @@ final class ContentChecksum {
             return;
         }
         if (dataEnd > position - BLOCK_BYTES) {
-            sum = LongTable.hash(LongTable.hash(sum, position), (first.getValue() << 32) | second.getValue());
+            sum = SplitMix.hash(SplitMix.hash(sum, position), (first.getValue() << 32) | second.getValue());
         }
         first.reset();
         second.reset();

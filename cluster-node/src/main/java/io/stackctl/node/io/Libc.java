@@ -1,4 +1,4 @@
-package io.stackctl.node.volume.mirror;
+package io.stackctl.node.io;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
@@ -17,18 +17,24 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the C library's file functions, for one thread. Java's API lacks holes, reflinks, special files and most
- * extended attributes. Strings hold one byte in each character, so that any file name is preserved.
+ * Calls the C library, for one thread. Java's API lacks holes, reflinks, special files, most extended attributes,
+ * namespaces and netlink. Strings hold one byte in each character, so that any file name is preserved.
  */
 @SuppressWarnings("restricted") // The daemon is started with native access.
-final class Libc implements AutoCloseable {
-    static final int ENOENT = 2;
-    static final int ENXIO = 6;
-    static final int ENODATA = 61;
-    static final int ENOTSUP = 95;
-    static final int BUFFER_BYTES = 128 << 10;
+public final class Libc implements AutoCloseable {
+    public static final int AT_FDCWD = -100;
+    public static final int O_CLOEXEC = 02000000;
+    public static final int O_PATH = 010000000;
+    public static final int O_NOFOLLOW =
+            System.getProperty("os.arch", "").matches("aarch64|arm.*|ppc.*") ? 0100000 : 0400000;
+    public static final int ENOENT = 2;
+    public static final int ENXIO = 6;
+    public static final int ENODATA = 61;
+    public static final int ENOTSUP = 95;
+    public static final int BUFFER_BYTES = 128 << 10;
 
     private static final int EINTR = 4;
     private static final int MAX_ARGUMENTS = 6;
@@ -45,12 +51,10 @@ final class Libc implements AutoCloseable {
     private final MemorySegment errno = arena.allocate(Linker.Option.captureStateLayout());
     private final List<Buffer> strings = List.of(allocate(STRING_BYTES), allocate(STRING_BYTES));
     private int lastString;
-
-    /** For the argument or result of one call. */
-    final Buffer buffer = allocate(BUFFER_BYTES);
+    private @Nullable Buffer buffer;
 
     @SuppressWarnings("ImmutableEnumChecker") // The segment is only an address.
-    enum Function {
+    public enum Function {
         CHMOD,
         CLOSE,
         FALLOCATE,
@@ -67,27 +71,33 @@ final class Libc implements AutoCloseable {
         OPENAT,
         PREAD,
         PWRITE,
+        READ,
         READLINKAT,
         REMOVEXATTR,
+        SETNS,
         SETXATTR,
+        SOCKET,
+        STATVFS,
         STRERROR,
         SYMLINKAT,
         SYNC_FILE_RANGE,
         SYSCALL,
         UNLINKAT,
-        UTIMENSAT;
+        UTIMENSAT,
+        WRITE;
 
         private final MemorySegment address =
                 Linker.nativeLinker().defaultLookup().findOrThrow(name().toLowerCase(Locale.ROOT));
     }
 
     /** System calls for which older C libraries export no function. */
-    enum SystemCall {
+    public enum SystemCall {
         GETDENTS64(217, 61),
         MKNODAT(259, 33),
+        RENAMEAT2(316, 276),
         STATX(332, 291);
 
-        final int number;
+        public final int number;
 
         SystemCall(int amd64, int generic) {
             number = switch (System.getProperty("os.arch", "")) {
@@ -98,37 +108,50 @@ final class Libc implements AutoCloseable {
         }
     }
 
-    record Buffer(long address, ByteBuffer bytes) {
-        String string(int offset, int length) {
+    public record Buffer(long address, ByteBuffer bytes) {
+        public String string(int offset, int length) {
             var text = new byte[length];
             bytes.get(offset, text);
             return new String(text, StandardCharsets.ISO_8859_1);
         }
     }
 
-    Buffer allocate(int size) {
+    /** For the argument or result of one call. It is allocated on first use, because many callers need none. */
+    public Buffer buffer() {
+        if (buffer == null) {
+            buffer = allocate(BUFFER_BYTES);
+        }
+        return buffer;
+    }
+
+    public Buffer allocate(int size) {
         MemorySegment memory = arena.allocate(size, Long.BYTES);
         return new Buffer(memory.address(), memory.asByteBuffer().order(ByteOrder.nativeOrder()));
     }
 
     /** The address of a C string. Only the last two strings are valid. */
-    long string(String text) {
+    public long string(String text) {
         lastString ^= 1;
         Buffer target = strings.get(lastString);
         target.bytes().put(0, text.getBytes(StandardCharsets.ISO_8859_1)).put(text.length(), (byte) 0);
         return target.address();
     }
 
-    static String encode(Path path) {
+    /** The address of a path as a C string, which counts as a {@link #string}. */
+    public long path(Path path) {
+        return string(encode(path));
+    }
+
+    public static String encode(Path path) {
         return new String(path.toString().getBytes(FILE_NAMES), StandardCharsets.ISO_8859_1);
     }
 
-    static String decode(String bytes) {
+    public static String decode(String bytes) {
         return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), FILE_NAMES);
     }
 
     /** Returns the result, or the negated error number. */
-    long attempt(Function function, long... arguments) {
+    public long attempt(Function function, long... arguments) {
         while (true) {
             long register = invoke(function, arguments);
             long result = function == Function.LSEEK ? register : (int) register;
@@ -142,11 +165,11 @@ final class Libc implements AutoCloseable {
         }
     }
 
-    long call(Function function, long... arguments) throws IOException {
+    public long call(Function function, long... arguments) throws IOException {
         return require(attempt(function, arguments));
     }
 
-    long require(long result) throws IOException {
+    public long require(long result) throws IOException {
         if (result < 0) {
             throw new IOException(MemorySegment.ofAddress(invoke(Function.STRERROR, -result))
                     .reinterpret(STRING_BYTES)
@@ -156,7 +179,7 @@ final class Libc implements AutoCloseable {
     }
 
     /** Java's own comparison is several times slower until the optimizing compiler has taken it. */
-    boolean equal(Buffer first, Buffer second, long offset, long length) {
+    public boolean equal(Buffer first, Buffer second, long offset, long length) {
         return (int) invoke(Function.MEMCMP, first.address() + offset, second.address() + offset, length) == 0;
     }
 

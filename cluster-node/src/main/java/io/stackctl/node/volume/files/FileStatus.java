@@ -1,10 +1,10 @@
-package io.stackctl.node.volume.mirror;
+package io.stackctl.node.volume.files;
 
 import java.nio.ByteBuffer;
 import java.time.Instant;
 
 /** A file's metadata. {@code specialDevice} is what a device file refers to, encoded for {@code mknod}. */
-record FileStatus(
+public record FileStatus(
         int links,
         int uid,
         int gid,
@@ -40,37 +40,37 @@ record FileStatus(
                 struct.getLong(136));
     }
 
-    boolean isDirectory() {
+    public boolean isDirectory() {
         return (mode & TYPE_MASK) == 0040000;
     }
 
-    boolean isRegular() {
+    public boolean isRegular() {
         return (mode & TYPE_MASK) == 0100000;
     }
 
-    boolean isSymbolicLink() {
+    public boolean isSymbolicLink() {
         return (mode & TYPE_MASK) == 0120000;
     }
 
-    boolean isSticky() {
+    public boolean isSticky() {
         return (mode & 01000) != 0;
     }
 
-    int permissions() {
+    public int permissions() {
         return mode & ~TYPE_MASK;
     }
 
     /** A hash that all hard links of a file share. The birth time, where there is one, reveals a reused inode number. */
-    long identity() {
-        return LongTable.hash(LongTable.hash(LongTable.hash(0, device), inode), birthNanos);
+    public long identity() {
+        return SplitMix.hash(SplitMix.hash(SplitMix.hash(0, device), inode), birthNanos);
     }
 
     /** A hash that changes when the file is modified or replaced. */
-    long version() {
+    public long version() {
         long hash = identity();
         for (long field :
                 new long[] {ctime.getEpochSecond(), ctime.getNano(), mtimeSeconds, mtimeNanos, size, mode, links}) {
-            hash = LongTable.hash(hash, field);
+            hash = SplitMix.hash(hash, field);
         }
         return hash;
     }
