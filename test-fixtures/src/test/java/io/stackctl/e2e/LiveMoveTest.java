@@ -1,5 +1,8 @@
 package io.stackctl.e2e;
 
+import io.stackctl.node.store.Mounts;
+import java.nio.file.Files;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Commands;
@@ -38,6 +41,36 @@ class LiveMoveTest {
                     .contains("stopped for the whole copy")
                     .doesNotContain("through the leader");
             assertThat(b.dataOf("archive_db")).isEqualTo("rows");
+        }
+    }
+
+    @Test
+    void aMoveToAFullDiskIsRefusedBeforeItsServiceStops(@TempDir Path root) throws Exception {
+        Assumptions.assumeTrue(Commands.run("sh", "-c", "command -v rsync") == 0, "requires rsync");
+        try (var mounts = new Mounts(root)) {
+            Path filler = Files.write(mounts.memory("b/volumes", 16).resolve("filler"), new byte[10 << 20]);
+            try (var a = new RemedyHost(root, "a");
+                    var b = new RemedyHost(root, "b")) {
+                a.init();
+                b.join(a, "worker");
+                String rows = "r".repeat(8 << 20);
+                a.volumes.write("s_data", rows);
+                a.good(a.deployment("s", "services: {db: {<<: *app, volumes: [data:/data]}}\nvolumes: {data: {}}"));
+                String tasks = a.good("ps -q s");
+
+                assertThat(a.refused("volume move s_data b"))
+                        .contains("node b: not enough disk space", "No service was stopped");
+                assertThat(a.good("ps -q s")).isEqualTo(tasks);
+
+                // A stopped service has no downtime to lose, so the archive is tried.
+                a.good("stop s_db");
+                assertThat(a.refused("volume move s_data b")).contains("stopped for the whole copy");
+                a.good("start s_db");
+
+                Files.delete(filler);
+                assertThat(a.good("volume move s_data b")).doesNotContain("stopped for the whole copy");
+                assertThat(b.dataOf("s_db").equals(rows)).isTrue();
+            }
         }
     }
 

@@ -13,11 +13,11 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
 /** Mounts temporary file systems for a test. Requires root, and loop devices for images. */
-final class Mounts implements AutoCloseable {
+public final class Mounts implements AutoCloseable {
     private final Path directory;
     private final Deque<Path> mounted = new ArrayDeque<>();
 
-    Mounts(Path directory) {
+    public Mounts(Path directory) {
         Assumptions.assumeTrue(
                 Privileges.canMount() && Files.exists(Path.of("/dev/loop-control")),
                 "requires root and loop devices to create file systems");
@@ -25,7 +25,7 @@ final class Mounts implements AutoCloseable {
     }
 
     /** Mounts a tmpfs of the given size. */
-    Path memory(String name, int mebibytes) throws IOException {
+    public Path memory(String name, int mebibytes) throws IOException {
         return mount(name, "mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "stackctl-test");
     }
 

@@ -1,5 +1,7 @@
 package io.stackctl.node.volume.agent;
 
+import io.stackctl.node.volume.sync.TargetFull;
+
 import io.stackctl.node.agent.AgentFeatures;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
@@ -172,6 +174,7 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
             return ExecOutput.newBuilder()
                     .setRefused(String.valueOf(failure.getMessage()))
                     .setSyncImpossible(command.hasSync() && failure instanceof CopyFailure)
+                    .setTargetFull(failure instanceof TargetFull)
                     .setCopyUnusable(failure instanceof UnusableCopy)
                     .setImageMissing(
                             command.hasPrefetch() && failure instanceof RuntimeFailure cause && !cause.unreachable())

@@ -7,7 +7,19 @@ import io.grpc.StatusException;
 final class SyncImpossible extends StatusException {
     private static final long serialVersionUID = 1;
 
+    private final boolean targetFull;
+
     SyncImpossible(String reason) {
+        this(reason, false);
+    }
+
+    SyncImpossible(String reason, boolean targetFull) {
         super(Status.FAILED_PRECONDITION.withDescription(reason));
+        this.targetFull = targetFull;
+    }
+
+    /** Whether the target lacks the room for the data, so that an archive is unlikely to fit either. */
+    boolean isTargetFull() {
+        return targetFull;
     }
 }

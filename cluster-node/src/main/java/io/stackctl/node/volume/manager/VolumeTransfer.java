@@ -278,7 +278,7 @@ record VolumeTransfer(
                     .mapToLong(EngineVolumeMessage::getSize)
                     .sum();
             Optional<AffectedServices> moved = moveLive(
-                    move, size, SyncInstall.newBuilder().addAllReplace(replace).setExpire(request.getReplace()));
+                    move, size, inUse, SyncInstall.newBuilder().addAllReplace(replace).setExpire(request.getReplace()));
             if (moved.isPresent()) {
                 if (!request.getDetach()) {
                     moved.get().awaitRunning();
@@ -303,7 +303,7 @@ record VolumeTransfer(
     }
 
     /** Returns empty, before any task is stopped, if the nodes cannot sync the volumes. */
-    private Optional<AffectedServices> moveLive(LiveMove move, long size, SyncInstall.Builder install)
+    private Optional<AffectedServices> moveLive(LiveMove move, long size, boolean inUse, SyncInstall.Builder install)
             throws StatusException, InterruptedException {
         try (var _ = reservations.reserve(move.volumes(), client)) {
             if (move.hasStandbyElsewhere()) {
@@ -313,6 +313,9 @@ record VolumeTransfer(
             try {
                 sync = move.prepare(size, client);
             } catch (SyncImpossible impossible) {
+                if (inUse && impossible.isTargetFull()) {
+                    throw Refusals.refused(Refusals.reason(impossible) + ". No service was stopped");
+                }
                 client.warn("the services are stopped for the whole copy: " + Refusals.reason(impossible));
                 return Optional.empty();
             }

@@ -181,7 +181,7 @@ public record SyncTarget(SyncStore store, MirrorCache cache, List<String> volume
 
     private void requireSpace(String name, long bytes) throws IOException {
         if (!DiskUsage.of(store.root()).keepsReserveAfter(bytes)) {
-            throw new CopyFailure("not enough disk space or inodes in " + store.root() + " for volume " + name
+            throw new TargetFull("not enough disk space or inodes in " + store.root() + " for volume " + name
                     + (bytes > 0 ? ", which needs " + ByteSizes.rounded(bytes, 1) + " more and a reserve" : "")
                     + "; free some space");
         }
