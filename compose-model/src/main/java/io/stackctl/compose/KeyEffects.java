@@ -35,7 +35,7 @@ final class KeyEffects {
             entry("credential_spec", "it applies only to Windows nodes"),
             entry("develop", LOCAL_ONLY),
             entry("external_links", SAME_NETWORK),
-            entry("gpus", "use `deploy.resources.reservations.generic_resources`"),
+            entry("gpus", "deploy with `--project`, or set `runtime: nvidia`"),
             entry("label_file", "write the labels under `labels`"),
             entry("links", SAME_NETWORK),
             entry("mac_address", "the MAC address is derived from the IP address that the cluster assigns"),

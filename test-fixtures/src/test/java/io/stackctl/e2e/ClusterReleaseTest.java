@@ -104,7 +104,7 @@ class ClusterReleaseTest {
         exitsWith(3, badMigration);
         assertThat(badMigration.all())
                 .contains("syntax error", "failed and was rolled back", "Cause:    web-pre-deploy ")
-                .containsPattern("web 2 of 2, on \\S+ \\(revision \\d+\\)");
+                .containsPattern("web 2 of 2, on \\S+\n +db 1 of 1, on \\S+ \\(revision 2\\)");
         assertThat(releases()).containsExactly("2", "2");
 
         exitsWith(3, deploy(4, "select 'the table is missing'"));
