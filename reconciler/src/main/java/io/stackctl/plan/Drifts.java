@@ -35,7 +35,9 @@ final class Drifts {
     private void compare(String name, SpecKey deployed, Service live) {
         var spec = draft.state().specs().get(deployed);
         if (spec.isPresent() && !live.version().equals(deployed.version())) {
-            SpecDiff.between(spec.get(), draft.state().spec(live))
+            var running = draft.state().spec(live);
+            // A restart only raises this counter, which no deploy reverts.
+            SpecDiff.between(spec.get().withForceUpdate(running.forceUpdate()), running)
                     .fields()
                     .forEach(field -> found.add(new Drift(name, Optional.of(field))));
         }

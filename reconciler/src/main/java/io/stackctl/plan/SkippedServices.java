@@ -61,9 +61,35 @@ final class SkippedServices {
 
     /** The origin to store, which names only services that exist. */
     RevisionOrigin origin() {
-        if (!services.isEmpty()) {
-            return new RevisionOrigin.PartialDeploy(
-                    services.stream().map(Service::name).toList());
+        return origin(services.stream());
+    }
+
+    /**
+     * The origin of a revision that waits for pre-deploy commands. {@link WaitingRevision} does not have the compose
+     * files, and would start a service that has left them unless the origin names it.
+     */
+    RevisionOrigin originOfWaitingRevision() {
+        Stream<Service> leftovers = draft.planned.stream()
+                .map(PlannedService::after)
+                .filter(live -> hasLeftFile(live) && isIdle(live));
+        return origin(Stream.concat(services.stream(), leftovers));
+    }
+
+    private boolean hasLeftFile(Service live) {
+        return draft.steps.contains(new PlanStep.Keep(Subject.of(live), PlanStep.Keep.Reason.LEFT_FILE));
+    }
+
+    /** Whether a deploy that had the service in its files would start or resume it. */
+    private boolean isIdle(Service live) {
+        var transition = ServiceTransition.of(draft);
+        ServiceSpec spec = draft.state().spec(live);
+        return live.stopped() || transition.resumes(live, spec) || transition.endedTasks(live, spec) > 0;
+    }
+
+    private RevisionOrigin origin(Stream<Service> skipped) {
+        List<String> names = skipped.map(Service::name).toList();
+        if (!names.isEmpty()) {
+            return new RevisionOrigin.PartialDeploy(names);
         }
         RevisionOrigin requested = draft.context().origin();
         return requested instanceof RevisionOrigin.PartialDeploy ? new RevisionOrigin.Requested() : requested;

@@ -243,6 +243,6 @@ public final class StackPlanner {
                 deferred,
                 "",
                 deadline(draft),
-                draft.skipped().origin());
+                deferred.isPresent() ? draft.skipped().originOfWaitingRevision() : draft.skipped().origin());
     }
 }

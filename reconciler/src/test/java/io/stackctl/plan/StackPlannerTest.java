@@ -188,6 +188,18 @@ class StackPlannerTest {
     }
 
     @Test
+    void aRestartIsNotDrift() {
+        deployAndSettle(Specs.service("demo_web"));
+        var moved = web().moved(new SpecVersion(2), Progress.SETTLED, Deploys.NOW);
+        deploys.change(new Change.PutSpec(moved.spec(), Specs.service("demo_web").withForceUpdate(1)));
+        deploys.change(new Change.PutService(moved));
+
+        var plan = deploys.accepted(Specs.stack("demo", Specs.service("demo_web")), Deploys.PLAIN);
+
+        assertThat(plan.drift()).isEmpty();
+    }
+
+    @Test
     void whatWasRemovedByHandIsShownAsDriftAndRecreated() {
         deployAndSettle(Specs.service("demo_web"));
         deploys.change(new Change.PutService(web().markedForRemoval(Deploys.NOW)));

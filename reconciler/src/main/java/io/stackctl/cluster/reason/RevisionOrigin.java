@@ -22,7 +22,7 @@ public sealed interface RevisionOrigin {
     /** A client's deploy, rollback or abort. */
     record Requested() implements RevisionOrigin {}
 
-    /** A client's deploy of only some of the services in its compose files. */
+    /** A client's deploy that leaves some of the stack's services as they are. */
     record PartialDeploy(List<String> skippedServices) implements RevisionOrigin {
         public PartialDeploy {
             skippedServices = List.copyOf(skippedServices);

@@ -242,6 +242,19 @@ class ReleaseTest {
         assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", " pre-deploy=good"})
+    void aStoppedServiceThatHasLeftTheFileStaysStopped(String preDeploy) {
+        steps.deploy("mail good:1", "web good:2");
+        steps.accepted(new OperatorCommand.Operate(Operation.STOP, "a", "mail"));
+        StackFile withoutMail = file("a", "web good:3" + preDeploy);
+
+        steps.accepted(new OperatorCommand.Deploy(withoutMail, false, 0, Optional.empty(), false, false, 0));
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
+        assertThat(steps.world.service("a_mail").map(Service::stopped)).contains(true);
+    }
+
     @Test
     void aFinishedPreDeployJobDoesNotKeepItsNetworkFromChanging() {
         assertThat(steps.deploy("web good:1 pre-deploy=broken")).isInstanceOf(Verdict.Failed.class);
