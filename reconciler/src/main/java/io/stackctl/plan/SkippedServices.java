@@ -69,9 +69,8 @@ final class SkippedServices {
      * files, and would start a service that has left them unless the origin names it.
      */
     RevisionOrigin originOfWaitingRevision() {
-        Stream<Service> leftovers = draft.planned.stream()
-                .map(PlannedService::after)
-                .filter(live -> hasLeftFile(live) && isIdle(live));
+        Stream<Service> leftovers =
+                draft.planned.stream().map(PlannedService::after).filter(live -> hasLeftFile(live) && isIdle(live));
         return origin(Stream.concat(services.stream(), leftovers));
     }
 

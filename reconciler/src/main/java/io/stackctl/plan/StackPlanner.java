@@ -243,6 +243,8 @@ public final class StackPlanner {
                 deferred,
                 "",
                 deadline(draft),
-                deferred.isPresent() ? draft.skipped().originOfWaitingRevision() : draft.skipped().origin());
+                deferred.isPresent()
+                        ? draft.skipped().originOfWaitingRevision()
+                        : draft.skipped().origin());
     }
 }

@@ -191,7 +191,8 @@ class StackPlannerTest {
     void aRestartIsNotDrift() {
         deployAndSettle(Specs.service("demo_web"));
         var moved = web().moved(new SpecVersion(2), Progress.SETTLED, Deploys.NOW);
-        deploys.change(new Change.PutSpec(moved.spec(), Specs.service("demo_web").withForceUpdate(1)));
+        deploys.change(
+                new Change.PutSpec(moved.spec(), Specs.service("demo_web").withForceUpdate(1)));
         deploys.change(new Change.PutService(moved));
 
         var plan = deploys.accepted(Specs.stack("demo", Specs.service("demo_web")), Deploys.PLAIN);

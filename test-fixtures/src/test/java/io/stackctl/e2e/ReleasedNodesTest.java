@@ -31,6 +31,19 @@ class ReleasedNodesTest {
 
     private static final Pattern STORED_IMAGE = Pattern.compile(Pattern.quote(StoredReference.PREFIX) + "[^\"]+");
 
+    private static final String START_FIRST = "        order: \"start-first\"\n";
+
+    /** The releases stored this default, and left it out of an export. A file without it would now roll back start-first. */
+    private static final String STORED_ROLLBACK = """
+            rollback_config:
+              parallelism: 1
+              delay: "0s"
+              failure_action: "pause"
+              monitor: "5s"
+              max_failure_ratio: 0.0
+              order: "stop-first"
+            """.indent(6);
+
     /** Creates the image that the stacks name, and their volumes with a file that holds the volume's name. */
     private static final String ENGINE = """
             docker create --name template test/idle:1 sh -c 'mkdir -p /site; echo ok > /site/index.html; exec httpd -f -p 8080 -h /site'
@@ -54,7 +67,8 @@ class ReleasedNodesTest {
     })
     void theStacksAreUnchangedAndTheirServicesFindTheirVolumes(String commit, String service, boolean hasProject)
             throws IOException {
-        var expected = Files.readString(RELEASED.resolve(commit).resolve("expected.txt"));
+        var expected = Files.readString(RELEASED.resolve(commit).resolve("expected.txt"))
+                .replace(START_FIRST, START_FIRST + STORED_ROLLBACK);
         try (var cluster = new LabCluster(Lab.start(1), 1)) {
             var node = cluster.member(1);
             var host = node.host();
