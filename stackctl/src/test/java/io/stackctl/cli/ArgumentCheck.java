@@ -51,7 +51,8 @@ final class ArgumentCheck {
 
     ArgumentCheck(Path directory) throws IOException {
         this.directory = directory;
-        composeFile = Files.writeString(directory.resolve("compose.yml"), 
+        composeFile = Files.writeString(
+                directory.resolve("compose.yml"),
                 "services: {web: {image: 'web:1'}, app: {image: 'app:1'}, db: {image: 'db:1'}}\n");
         inputFile = Files.writeString(directory.resolve("input"), INPUT);
     }

@@ -1,12 +1,11 @@
 package io.stackctl.e2e;
 
-import io.stackctl.node.store.Mounts;
-import java.nio.file.Files;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.FreePorts;
+import io.stackctl.node.store.Mounts;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;

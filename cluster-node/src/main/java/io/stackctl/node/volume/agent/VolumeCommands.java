@@ -1,7 +1,5 @@
 package io.stackctl.node.volume.agent;
 
-import io.stackctl.node.volume.sync.TargetFull;
-
 import io.stackctl.node.agent.AgentFeatures;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
@@ -12,6 +10,7 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.volume.files.CopyFailure;
+import io.stackctl.node.volume.sync.TargetFull;
 import io.stackctl.node.volume.sync.UnusableCopy;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;

@@ -101,7 +101,9 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
                     if (output.getCopyUnusable()) {
                         throw new CopyLost(reason);
                     }
-                    throw output.getSyncImpossible() ? new SyncImpossible(reason, output.getTargetFull()) : Refusals.refused(reason);
+                    throw output.getSyncImpossible()
+                            ? new SyncImpossible(reason, output.getTargetFull())
+                            : Refusals.refused(reason);
                 }
                 return output.hasExitCode() ? Optional.empty() : Optional.of(output);
             }

@@ -278,7 +278,10 @@ record VolumeTransfer(
                     .mapToLong(EngineVolumeMessage::getSize)
                     .sum();
             Optional<AffectedServices> moved = moveLive(
-                    move, size, inUse, SyncInstall.newBuilder().addAllReplace(replace).setExpire(request.getReplace()));
+                    move,
+                    size,
+                    inUse,
+                    SyncInstall.newBuilder().addAllReplace(replace).setExpire(request.getReplace()));
             if (moved.isPresent()) {
                 if (!request.getDetach()) {
                     moved.get().awaitRunning();
