@@ -63,7 +63,7 @@ class LiveMoveTest {
 
                 // A stopped service has no downtime to lose, so the archive is tried.
                 a.good("stop s_db");
-                assertThat(a.refused("volume move s_data b")).contains("stopped for the whole copy");
+                assertThat(a.refused("volume move s_data b")).contains("cannot extract the archive");
                 a.good("start s_db");
 
                 Files.delete(filler);
