@@ -90,7 +90,9 @@ class ReleasedNodesTest {
                 assertThat(node.good("volume", "ls", "--format", "{{.Name}} {{.Status}} {{.Services}}"))
                         .contains("shop_data current " + service + "\n");
                 if (hasProject) {
-                    assertThat(expected).contains("== export demo\n" + node.good("export", "demo"));
+                    // The recording has "." in place of the temporary directory that the project was deployed from.
+                    var project = node.good("export", "demo").replaceFirst("(?<=origin: \")/tmp/tmp\\.\\w+", ".");
+                    assertThat(expected).contains("== export demo\n" + project);
                     node.good("start", "demo");
                     assertThat(read(node, "demo_idle", "/data/marker")).isEqualTo("demo_dir.data\n");
                     assertThat(node.good("exec", "demo_idle", "ls", "/www")).isNotBlank();
