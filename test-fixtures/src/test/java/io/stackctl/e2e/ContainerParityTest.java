@@ -89,12 +89,13 @@ class ContainerParityTest {
                     LabCluster.LIMIT,
                     () -> Optional.of(runner.script(
                                             project,
-                                            "api inspect -f '{{.Id}} {{.Config.Hostname}} {{.State.StartedAt}}' $(api ps -q -f health=healthy -f volume="
+                                            "api inspect -f '{{.Id}} {{.Config.Hostname}} {{.State.StartedAt}} {{.State.Health.Status}}' $(api ps -q -f health=healthy -f volume="
                                                     + name + "_state) | grep -v '^" + replaced(name, before)
                                                     + "' | head -1")
                                     .out()
                                     .strip())
-                            .filter(line -> !line.isEmpty()));
+                            // The listing can still show the health of the previous run.
+                            .filter(line -> line.endsWith(" healthy")));
             hostnames.add(running.split(" ", -1)[1]);
             facts.put(stage + " / host names so far", Integer.toString(hostnames.size()));
             ContainerView.of(runner, project, running.split(" ", -1)[0])
