@@ -19,6 +19,7 @@ import io.stackctl.node.agent.task.NamespaceOwners;
 import io.stackctl.node.agent.task.NetworkReadiness;
 import io.stackctl.node.agent.task.Networks;
 import io.stackctl.node.agent.task.NodePublishedPorts;
+import io.stackctl.node.agent.task.PortSearchPace;
 import io.stackctl.node.agent.task.RegistryCredentialCache;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.StaleTaskBarrier;
@@ -125,7 +126,8 @@ public final class Worker implements AutoCloseable {
                 Files::exists,
                 sockets,
                 volumes,
-                new NamespaceOwners()));
+                new NamespaceOwners(),
+                new PortSearchPace()));
     }
 
     UsedVolumes volumes() {

@@ -21,6 +21,7 @@ import io.stackctl.node.agent.task.NamespaceOwners;
 import io.stackctl.node.agent.task.NetworkReadiness;
 import io.stackctl.node.agent.task.Networks;
 import io.stackctl.node.agent.task.NodePublishedPorts;
+import io.stackctl.node.agent.task.PortSearchPace;
 import io.stackctl.node.agent.task.RegistryCredentialCache;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.StaleTaskBarrier;
@@ -145,7 +146,8 @@ public final class WorkerFixture implements AutoCloseable {
                 path -> !missingPaths.contains(path),
                 TaskSockets.UNCHANGED,
                 UsedVolumes.NONE,
-                new NamespaceOwners());
+                new NamespaceOwners(),
+                new PortSearchPace());
     }
 
     /** Simulates a daemon restart, which loses all in-memory state. */

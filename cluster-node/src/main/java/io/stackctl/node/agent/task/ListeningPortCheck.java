@@ -71,6 +71,11 @@ public final class ListeningPortCheck {
         private static Result passed(Optional<Duration> recheckDelay, ListeningPorts ports) {
             return new Result(true, true, Optional.empty(), recheckDelay, ports);
         }
+
+        /** Whether the task needs no particular port, and has not been seen to listen on any. */
+        boolean awaitsAnyPort() {
+            return ready && !ports.isKnown();
+        }
     }
 
     /** Whether the last check covered the ports that the task has now. */

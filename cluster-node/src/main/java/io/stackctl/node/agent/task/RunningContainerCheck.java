@@ -174,11 +174,9 @@ final class RunningContainerCheck {
         inbox.setWakeOnEveryDesiredState(true);
         boolean reportsProblem =
                 !healthy && (isStarting() || tracker.status().error().isPresent());
+        Duration uptime = context.leases().clock().uptime();
         ListeningPortCheck.Result result = portCheck.check(
-                task,
-                routedPorts(task),
-                () -> context.processes().openPorts(container),
-                context.leases().clock().uptime());
+                task, routedPorts(task), () -> context.processes().openPorts(container), uptime);
         inbox.setWakeOnEveryDesiredState(!result.ports().closed().isEmpty());
         if (healthy || result.ready() || !isStarting()) {
             markRunning(container, result.ports());
@@ -186,7 +184,7 @@ final class RunningContainerCheck {
         if (reportsProblem && (result.listening() || result.problem().isPresent())) {
             tracker.setError(result.problem().map(TaskError.Other::new));
         }
-        return new NextStep.OnSignal(result.recheckDelay());
+        return new NextStep.OnSignal(context.portSearches().recheckDelay(result, uptime));
     }
 
     private Set<Integer> routedPorts(TaskAssignment task) {

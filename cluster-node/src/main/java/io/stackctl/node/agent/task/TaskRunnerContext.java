@@ -43,7 +43,8 @@ public record TaskRunnerContext(
         Predicate<Path> pathExists,
         TaskSockets sockets,
         UsedVolumes volumes,
-        NamespaceOwners namespaces) {
+        NamespaceOwners namespaces,
+        PortSearchPace portSearches) {
     /** The retry policy for engine calls. */
     public record Retry(int maxAttempts, Duration initialDelay, Duration maxDelay) {
         public static final Retry DEFAULT = new Retry(
