@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl stop demo_worker demo_mail",
             "",
             "Replica counts are remembered: stackctl start or the next deploy starts the tasks again.",
-            "Networks, secrets, configs, volumes and published ports are kept."
+            "The containers are removed, and so are their anonymous volumes, except in a project.",
+            "Networks, secrets, configs, named volumes and published ports are kept."
         })
 public final class StopCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
