@@ -200,6 +200,9 @@ class HostNetworkTest {
         spare.host().setNetwork("""
                 ip address flush dev eth0; ip address add 10.2.5.7/24 dev eth0; ip route add default via 10.2.5.1
                 """);
+        // A real interface completes checksums before a router sees them. A veth pair does not, and NAT then corrupts
+        // the checksum of a tunnel packet.
+        spare.host().setNetwork(Commands.path("ethtool", "ethtool") + " -K eth0 tx off");
         assertThat(fabric.outside("""
                         set -e
                         ip link set host3 nomaster; ip address add 10.2.5.1/24 dev host3; ip address add %1$s/32 dev lab0
