@@ -18,7 +18,7 @@ class ReleasedMembersTest {
     private static final Path RELEASED = Path.of("src", "test", "resources", "released-members");
 
     @ParameterizedTest
-    @ValueSource(strings = {"57e800e", "b0a0f09", "36f2c95", "32895a6", "34f3b21", "15e10af", "636efe1"})
+    @ValueSource(strings = {"57e800e", "b0a0f09", "36f2c95", "32895a6", "34f3b21", "15e10af", "636efe1", "2f5b746"})
     void nothingThatWasReleasedIsGone(String release) throws IOException {
         var now = PublicMembers.of(
                 Path.of("..", "reconciler", "target", "classes"), Path.of("..", "compose-model", "target", "classes"));

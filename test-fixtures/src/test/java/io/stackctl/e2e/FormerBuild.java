@@ -20,8 +20,11 @@ final class FormerBuild {
     /** Version 1.2.0, which does not announce the shutdown of its host. */
     static final String FORMAT_10 = "15e10af";
 
-    /** The latest release, 1.3.0, which writes log format 11. */
-    static final String PREVIOUS = "636efe1";
+    /** Version 1.3.0, which deletes the data that an import replaces. */
+    static final String FORMAT_11 = "636efe1";
+
+    /** The latest release, 1.4.0, which writes log format 12. */
+    static final String PREVIOUS = "2f5b746";
 
     private FormerBuild() {}
 

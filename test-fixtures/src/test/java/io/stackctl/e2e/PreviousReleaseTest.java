@@ -31,6 +31,7 @@ class PreviousReleaseTest {
                 FormerBuild.FORMAT_8,
                 FormerBuild.FORMAT_9,
                 FormerBuild.FORMAT_10,
+                FormerBuild.FORMAT_11,
                 FormerBuild.PREVIOUS
             })
     void bothVersionsWorkTogetherAndNewConditionsWaitForTheLastManager(String commit) throws Exception {

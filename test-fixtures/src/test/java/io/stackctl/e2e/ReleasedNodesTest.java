@@ -33,7 +33,7 @@ class ReleasedNodesTest {
 
     private static final String START_FIRST = "        order: \"start-first\"\n";
 
-    /** The releases stored this default, and left it out of an export. A file without it would now roll back start-first. */
+    /** Releases before 1.4.0 stored this default, and left it out of an export. A file without it rolls back start-first. */
     private static final String STORED_ROLLBACK = """
             rollback_config:
               parallelism: 1
@@ -63,12 +63,15 @@ class ReleasedNodesTest {
         "32895a6, shop_db, true",
         "34f3b21, shop_db, true",
         "15e10af, shop_db, true",
-        "636efe1, shop_db, true"
+        "636efe1, shop_db, true",
+        "2f5b746, shop_db, true"
     })
     void theStacksAreUnchangedAndTheirServicesFindTheirVolumes(String commit, String service, boolean hasProject)
             throws IOException {
-        var expected = Files.readString(RELEASED.resolve(commit).resolve("expected.txt"))
-                .replace(START_FIRST, START_FIRST + STORED_ROLLBACK);
+        var recorded = Files.readString(RELEASED.resolve(commit).resolve("expected.txt"));
+        var expected = recorded.contains("rollback_config:")
+                ? recorded
+                : recorded.replace(START_FIRST, START_FIRST + STORED_ROLLBACK);
         try (var cluster = new LabCluster(Lab.start(1), 1)) {
             var node = cluster.member(1);
             var host = node.host();
@@ -105,7 +108,7 @@ class ReleasedNodesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"32895a6", "34f3b21", "15e10af", "636efe1"})
+    @ValueSource(strings = {"32895a6", "34f3b21", "15e10af", "636efe1", "2f5b746"})
     void aBackupFileAndARepositoryBringBackTheData(String commit, @TempDir Path repository) throws IOException {
         var release = RELEASED.resolve(commit);
         Commands.require(

@@ -30,7 +30,8 @@ class ReleasedDataTest {
         "32895a6, 8, 5",
         "34f3b21, 9, 5",
         "15e10af, 10, 5",
-        "636efe1, 11, 5"
+        "636efe1, 11, 5",
+        "2f5b746, 12, 5"
     })
     void theLogAndTheBackupHoldTheCluster(String release, int format, int services) throws Exception {
         var files = RELEASED.resolve(release);
