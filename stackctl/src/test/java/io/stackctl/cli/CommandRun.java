@@ -7,6 +7,7 @@ import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -72,15 +73,37 @@ public record CommandRun(int code, String out, String err) {
             ByteArrayOutputStream out,
             ByteArrayOutputStream err,
             String... arguments) {
-        var environment = new HashMap<>(Map.of("STACKCTL_CONFIG", "/nonexistent"));
-        environment.putAll(variables);
-        environment.put("USER", "tester");
         var terminal = new Terminal(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 variables.containsKey("COLUMNS"),
                 false);
+        int code = run(cluster, variables, terminal, arguments);
+        return new CommandRun(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    /** Runs the command with terminals on stdin and stdout, so a person is present unless the variables include CI. */
+    public static CommandRun interactively(
+            FakeCluster cluster, Map<String, String> variables, InputStream keyboard, String... arguments) {
+        var out = new ByteArrayOutputStream();
+        var err = new ByteArrayOutputStream();
+        var terminal = new Terminal(
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8),
+                keyboard,
+                true,
+                true,
+                false);
+        int code = run(Optional.of(cluster), variables, terminal, arguments);
+        return new CommandRun(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    private static int run(
+            Optional<FakeCluster> cluster, Map<String, String> variables, Terminal terminal, String... arguments) {
+        var environment = new HashMap<>(Map.of("STACKCTL_CONFIG", "/nonexistent"));
+        environment.putAll(variables);
+        environment.put("USER", "tester");
         var context = new CommandContext(
                 terminal,
                 environment,
@@ -93,7 +116,6 @@ public record CommandRun(int code, String out, String err) {
                     return cluster.get().guarded ? client.withOlderClusterGuard() : client;
                 },
                 new GlobalOptions());
-        int code = Stackctl.run(context, arguments);
-        return new CommandRun(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        return Stackctl.run(context, arguments);
     }
 }

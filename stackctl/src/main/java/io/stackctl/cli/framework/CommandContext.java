@@ -162,6 +162,13 @@ public record CommandContext(
         return PastedSecrets.hide(message, inputs);
     }
 
+    /** Whether a person reads the output and can react. Some CI runners give their jobs a terminal, but they set {@code CI}. */
+    public boolean isPersonPresent() {
+        return terminal.inIsTerminal()
+                && terminal.outIsTerminal()
+                && environment.getOrDefault("CI", "").isEmpty();
+    }
+
     public boolean color() {
         return terminal.color(globals.color, environment);
     }

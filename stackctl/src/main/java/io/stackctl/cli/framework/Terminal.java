@@ -14,15 +14,27 @@ import java.util.function.UnaryOperator;
 /**
  * A command's standard streams. stdout carries data; stderr carries progress and warnings.
  *
+ * @param inIsTerminal whether stdin is a terminal
  * @param outIsTerminal whether stdout is a terminal
  * @param errIsTerminal whether stderr is a terminal
  */
-public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean outIsTerminal, boolean errIsTerminal) {
+public record Terminal(
+        PrintStream out,
+        PrintStream err,
+        InputStream in,
+        boolean inIsTerminal,
+        boolean outIsTerminal,
+        boolean errIsTerminal) {
     private static final int BUFFER_SIZE = 16 << 10;
 
     public Terminal {
         out = escaping(out);
         err = escaping(err);
+    }
+
+    /** Creates streams whose stdin is not a terminal. */
+    public Terminal(PrintStream out, PrintStream err, InputStream in, boolean outIsTerminal, boolean errIsTerminal) {
+        this(out, err, in, false, outIsTerminal, errIsTerminal);
     }
 
     private static PrintStream escaping(PrintStream stream) {
@@ -31,7 +43,7 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
 
     /** Returns the same streams with a different escaping rule for stdout. */
     Terminal withOutEscape(UnaryOperator<String> escape) {
-        return new Terminal(new EscapingPrintStream(out, escape), err, in, outIsTerminal, errIsTerminal);
+        return new Terminal(new EscapingPrintStream(out, escape), err, in, inIsTerminal, outIsTerminal, errIsTerminal);
     }
 
     /** Returns the streams of this process. stdout is buffered, so call {@link #flush} before exiting. */
@@ -43,13 +55,9 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
                         StandardCharsets.UTF_8),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
                 new FileInputStream(FileDescriptor.in),
+                TerminalDetection.isTerminal(0),
                 TerminalDetection.isTerminal(1),
                 TerminalDetection.isTerminal(2));
-    }
-
-    /** Whether stdin is a terminal. */
-    public boolean inIsTerminal() {
-        return in instanceof FileInputStream && TerminalDetection.isTerminal(0);
     }
 
     /** Prompts for input without echo; empty if there is no terminal. */
