@@ -3,7 +3,12 @@
 #   On each node, add --metrics-addr 0.0.0.0:9323 to STACKD_OPTIONS in /etc/default/stackd, then run: systemctl restart stackd
 #   stackctl deploy -c samples/monitoring/docker-compose.yml monitoring
 #
-# Prometheus is published on port 9090 and Grafana on port 3000 of every node. Import grafana-dashboard.json into Grafana.
+# No port is published, because Prometheus has no login and Grafana starts with a default password. Reach them from your own machine:
+#
+#   stackctl port-forward monitoring_prometheus 9090
+#   stackctl port-forward monitoring_grafana 3000
+#
+# Import grafana-dashboard.json into Grafana.
 
 version: "3.8"
 
@@ -24,8 +29,6 @@ services:
     volumes:
       - /run/stackctl:/run/stackctl:ro
       - data:/prometheus
-    ports:
-      - "9090:9090"
     deploy:
       placement:
         constraints: [node.role == manager]
@@ -34,8 +37,6 @@ services:
     image: grafana/grafana-oss:11.6.1
     volumes:
       - grafana:/var/lib/grafana
-    ports:
-      - "3000:3000"
 
 configs:
   prometheus:

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.FreePorts;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.fixtures.lab.Lab;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +33,8 @@ class MonitoringSampleTest {
 
     private LabCluster cluster;
     private Member manager;
+    private @Nullable Process forwarding;
+    private final int port = FreePorts.next();
 
     @BeforeEach
     void start() throws IOException {
@@ -61,6 +65,9 @@ class MonitoringSampleTest {
 
     @AfterEach
     void stop() {
+        if (forwarding != null) {
+            forwarding.destroy();
+        }
         cluster.close();
     }
 
@@ -84,8 +91,8 @@ class MonitoringSampleTest {
 
     private String query(String path) {
         var wget = Commands.path("busybox", "busybox-static") + " wget -q -O - ";
-        var address = "http://" + manager.host().address() + ":9090/api/v1/" + path;
-        return String.join("\n", cluster.lab().fabric().outside(wget + "'" + address + "' || true"));
+        var address = "http://127.0.0.1:" + port + "/api/v1/" + path;
+        return String.join("\n", Commands.output("/bin/sh", "-c", wget + "'" + address + "' || true"));
     }
 
     private static List<String> found(String pattern, String text) {
@@ -100,6 +107,13 @@ class MonitoringSampleTest {
     @Test
     void prometheusFindsEachNodeAndReportsAServiceThatIsShortOfTasks() throws IOException {
         deploy();
+        assertThat(manager.good("services", "--format", "{{.Ports}}", "monitoring"))
+                .isBlank();
+        forwarding = manager.follow(
+                manager.host().directory().resolve("forwarding.log"),
+                "port-forward",
+                "monitoring_prometheus",
+                port + ":9090");
         Await.until(
                 "both nodes are up",
                 LabCluster.LIMIT,
