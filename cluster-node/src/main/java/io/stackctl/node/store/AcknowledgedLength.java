@@ -51,7 +51,7 @@ final class AcknowledgedLength {
 
     /** Returns the acknowledged length of a log, or empty if it is unknown, as in the data of release 1.3.0. */
     OptionalLong read(Path newest) throws IOException {
-        if (!Files.exists(mark) || Files.size(mark) < Long.BYTES) {
+        if (!isMarked()) {
             return OptionalLong.empty();
         }
         try (var file = new RandomAccessFile(mark.toFile(), "r")) {
@@ -61,6 +61,22 @@ final class AcknowledgedLength {
             }
             return OptionalLong.of(marked == number(newest) ? file.length() - Long.BYTES : 0);
         }
+    }
+
+    /** How many acknowledged bytes the logs lack, because the marked log is too short or is gone without a successor. */
+    long missingBytes() throws IOException {
+        Optional<Path> newest = WriteAheadLog.newest(logDirectory);
+        if (newest.isEmpty() || !isMarked()) {
+            return 0;
+        }
+        OptionalLong acknowledged = read(newest.get());
+        return acknowledged.isPresent()
+                ? Math.max(0, acknowledged.getAsLong() - Files.size(newest.get()))
+                : Files.size(mark) - Long.BYTES;
+    }
+
+    private boolean isMarked() throws IOException {
+        return Files.exists(mark) && Files.size(mark) >= Long.BYTES;
     }
 
     private void setLength(long acknowledged) throws IOException {

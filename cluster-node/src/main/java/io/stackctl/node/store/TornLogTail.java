@@ -25,6 +25,7 @@ final class TornLogTail {
 
     /** Saves the log as {@code copy} before it changes it. */
     static void repair(Path directory, Path copy) throws IOException, StoreException {
+        reportMissingBytes(directory);
         Optional<Path> newest = WriteAheadLog.newest(directory);
         if (newest.isEmpty()) {
             return;
@@ -42,6 +43,21 @@ final class TornLogTail {
             throw refusal(log, damage.start());
         }
         // Otherwise RocksDB drops a record that the end of the file cuts short, and refuses any other damage.
+    }
+
+    /** This is no refusal, because truncating the log is the operator's way out of one. */
+    private static void reportMissingBytes(Path directory) throws IOException {
+        long missing = new AcknowledgedLength(directory).missingBytes();
+        if (missing == 0) {
+            return;
+        }
+        LOG.error(
+                "the Raft log in {} lacks {} bytes that this manager had acknowledged. Unless you truncated the log or"
+                        + " restored a copy of the directory, the disk has lost data: check it. Other managers send"
+                        + " the changes again. If this is the only manager, the changes are lost: repeat your latest"
+                        + " deploys, or restore a backup of the cluster",
+                directory,
+                missing);
     }
 
     private static Optional<WriteAheadLog.Damage> firstDamage(Path log) throws IOException {

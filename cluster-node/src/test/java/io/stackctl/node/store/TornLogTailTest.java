@@ -3,14 +3,18 @@ package io.stackctl.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -175,6 +179,61 @@ class TornLogTailTest {
         damaged[5] ^= 0x40;
 
         assertRefused(damaged, 5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300})
+    void aLogThatIsShorterThanItsMarkIsReported(int bytesOfLastRecord) throws Exception {
+        appendAcknowledged(30);
+        int kept = append(1_000) + bytesOfLastRecord;
+        acknowledged.advance();
+        byte[] written = Files.readAllBytes(log);
+        assertThat(loggedByRepair()).isEmpty();
+
+        Files.write(log, Arrays.copyOf(written, kept));
+
+        assertThat(loggedByRepair()).contains("lacks " + (written.length - kept) + " bytes that this manager had");
+    }
+
+    @Test
+    void aLostWriteThatWasNotAcknowledgedIsNotReported() throws Exception {
+        appendAcknowledged(30);
+        int start = append(1_000);
+
+        Files.write(log, Arrays.copyOf(Files.readAllBytes(log), start + 300));
+
+        assertThat(loggedByRepair()).isEmpty();
+    }
+
+    @Test
+    void aMarkedLogThatIsGoneIsReportedUnlessALaterOneReplacedIt() throws Exception {
+        appendAcknowledged(30);
+        Path first = log;
+        database.compactRange();
+        assertThat(loggedByRepair()).isEmpty();
+
+        log = WriteAheadLog.newest(logDirectory()).orElseThrow();
+        appendAcknowledged(2);
+        long size = Files.size(log);
+        Files.write(first, new byte[0]);
+        Files.delete(log);
+
+        assertThat(loggedByRepair()).contains("lacks " + size + " bytes");
+    }
+
+    private String loggedByRepair() throws IOException, StoreException {
+        var original = System.err;
+        var logged = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(logged, true, StandardCharsets.UTF_8));
+        try {
+            repair();
+        } finally {
+            System.setErr(original);
+        }
+        return logged.toString(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.contains(directory.toString()))
+                .collect(Collectors.joining("\n"));
     }
 
     private void assertRefused(byte[] damaged, int offset) throws IOException {
