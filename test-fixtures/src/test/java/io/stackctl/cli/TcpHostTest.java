@@ -367,6 +367,32 @@ class TcpHostTest {
         assertThat(good("--context prod ls").err()).doesNotContain("expire");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'', --role deploy --stack shop, 29, create ci --role deploy --stack shop --valid 30d",
+        "--role deploy --stack shop*, --role view --stack blog, 29, create ci --role view --stack blog --valid 30d",
+        "--role deploy --stack shop, --role admin, 29, context update prod --renew",
+        "'', --role deploy --stack shop, 31, create ci --role deploy --stack PATTERN"
+    })
+    void theRemedyForAnExpiryFollowsAChangedRole(String issuedWith, String changedTo, int age, String remedy)
+            throws Exception {
+        var local = "-H unix:///manager.sock swarm client ";
+        good((local + "create ci -o " + directory.resolve("ci.pem") + " " + issuedWith).strip());
+        good("context create prod --host tcp://127.0.0.1:" + port.port() + " --certificate "
+                + directory.resolve("ci.pem"));
+        good(local + "update ci " + changedTo);
+        var id = manager.state().trust().orElseThrow().clients().getFirst().id();
+        var aged = ClientChannel.Shown.made(request -> authority.issue(
+                request,
+                new Operator(id, CLUSTER),
+                Duration.ofDays(30),
+                Instant.now().minus(Duration.ofDays(age))));
+        var heading = Files.readAllLines(directory.resolve("ci.pem")).getFirst();
+        Files.writeString(kept(), heading + "\n" + aged.chain() + aged.key() + trust.root());
+
+        assertThat(run("--context prod ls").err()).contains(remedy).doesNotContain("--role admin");
+    }
+
     @Test
     void anyOtherServerThatRespondsIsNamed() throws Exception {
         createContext();

@@ -28,6 +28,8 @@ public enum Feature {
     MESH_NODE_DELTAS(7),
     ARCHIVE_SYNC(8),
     BACKUPS(8),
+    /** Older managers describe every client as an admin. */
+    CALLER_GRANTS(8),
     DEPLOY_SCOPES(8),
     LAST_SCHEDULED_RUN(8),
     NODE_CONDITIONS(8),

@@ -21,6 +21,7 @@ import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.wire.LockHolder;
@@ -368,6 +369,20 @@ public final class ClusterClient implements AutoCloseable {
                     List.copyOf(reply.getNeedingRotationList()),
                     reply.hasCallerGrant() ? TrustCodec.grant(reply.getCallerGrant()) : Grant.ADMIN);
         });
+    }
+
+    /** What the cluster lets this client do, or empty if the manager does not say. It does not wait for a quorum. */
+    public Optional<Grant> currentGrant() throws InterruptedException {
+        try {
+            var managers = withStaleReads(_ -> {}).managers();
+            return ManagerFormats.firstWithout(Feature.CALLER_GRANTS, managers.nodes())
+                            .isPresent()
+                    ? Optional.empty()
+                    : Optional.of(managers.grant());
+        } catch (ClusterException unanswered) {
+            // The command's own request reports the cause.
+            return Optional.empty();
+        }
     }
 
     /** Creates a secret or config and returns its ID. */

@@ -4,6 +4,7 @@ import io.stackctl.cli.ci.WorkflowCommands;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.call.ClusterTarget;
 import io.stackctl.cli.client.call.ClusterTarget.Failover;
+import io.stackctl.cli.client.connection.CertificateExpiry;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.client.connection.TcpConnection;
@@ -89,21 +90,25 @@ public record CommandContext(
         if (hasEmptySelection()) {
             printNotice("WARNING: --host or --context is empty, so this command uses " + describeCluster());
         }
-        checkCertificate();
+        var expiring = checkCertificate();
         var target = new ClusterTarget(
                 hosts(), contextName().map(contexts()::managersFile), failover, environment, this::printNotice);
         var client = connector.connectTo(target).withWaitNotices(this::printNotice);
+        if (expiring.isPresent()) {
+            printNotice(expiring.get().warning(client.currentGrant()));
+        }
         return globals.stale ? client.withStaleReads(this::printNotice) : client;
     }
 
-    /** Warns once, however often the command connects. */
-    private void checkCertificate() throws CommandException, ClusterException {
+    /** Returns an expiring certificate once, however often the command connects. */
+    private Optional<CertificateExpiry> checkCertificate() throws CommandException, ClusterException {
         if (globals.certificateChecked || !(host() instanceof HostAddress.Tcp tcp)) {
-            return;
+            return Optional.empty();
         }
         var owner = globals.certificate.isEmpty() ? contextName() : Optional.<String>empty();
-        TcpConnection.checkExpiry(tcp, owner).ifPresent(this::printNotice);
+        var expiring = TcpConnection.checkExpiry(tcp, owner);
         globals.certificateChecked = true;
+        return expiring;
     }
 
     /** An unset shell variable produces such a command line. It is accepted, because scripts may rely on the default. */

@@ -56,11 +56,12 @@ public final class TcpConnection {
     }
 
     /**
-     * Returns a warning if the host's client certificate expires soon, and throws if it has expired.
+     * Returns empty unless the host's client certificate expires soon, and throws if it has expired.
      *
      * @param context the context that the certificate belongs to
      */
-    public static Optional<String> checkExpiry(HostAddress.Tcp host, Optional<String> context) throws ClusterException {
+    public static Optional<CertificateExpiry> checkExpiry(HostAddress.Tcp host, Optional<String> context)
+            throws ClusterException {
         ClientCertificate certificate;
         try {
             certificate = read(host);
@@ -70,7 +71,8 @@ public final class TcpConnection {
         }
         var now = Instant.now();
         certificate.checkNotExpired(source(host), context, now);
-        return new CertificateExpiry(certificate, source(host), context).warning(now);
+        return Optional.of(new CertificateExpiry(certificate, source(host), context))
+                .filter(expiry -> expiry.needsAttention(now));
     }
 
     private static String source(HostAddress.Tcp host) {
