@@ -109,7 +109,7 @@ class RevisionCommandsTest {
                 .containsExactly(
                         "demo  revision 42 -> 43 (not applied)",
                         "~ config nginx.conf      content changed; used by web",
-                        "    (to see the changed lines, add --show-values)",
+                        "    (to see the changed lines, add --show-contents)",
                         "- service cron           2 tasks stopped (no longer in the compose file; --prune)",
                         "~ service web            6 tasks replaced, start-first, 2 at a time",
                         "    environment DB_PASSWORD  (value changed, hidden)",

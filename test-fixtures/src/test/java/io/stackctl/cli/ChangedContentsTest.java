@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code diff} shows of changed files, and to whom, against a real manager. */
 @Tag("slow")
 class ChangedContentsTest {
-    private static final String HINT = "(to see the changed lines, add --show-values)";
+    private static final String HINT = "(to see the changed lines, add --show-contents)";
     private static final String STACK = """
             services:
               web: {image: 'app:1', configs: [site], secrets: [db], ports: ['8100:%d'], networks: [%s]}
@@ -80,7 +80,8 @@ class ChangedContentsTest {
     }
 
     private static String onTerminal(Map<String, String> variables, String options) {
-        return ProcessRun.onTerminal(cluster, variables, words(diff(options))).out();
+        return ProcessRun.interactively(cluster, variables, words(diff(options)))
+                .out();
     }
 
     @Test
@@ -102,13 +103,21 @@ class ChangedContentsTest {
     void outputThatMayBeLoggedShowsThemOnlyOnRequest() {
         assertThat(List.of(
                         good(Map.of(), diff("")),
+                        good(Map.of(), diff("--show-values ")),
+                        good(Map.of(), diff("--show-values -o markdown ")),
+                        ProcessRun.onTerminal(cluster, Map.of(), words(diff("")))
+                                .out(),
                         onTerminal(Map.of("CI", "true"), ""),
+                        onTerminal(Map.of("CI", "true"), "--show-values -o markdown "),
                         onTerminal(Map.of(), "-o markdown ")))
                 .allSatisfy(plan -> assertThat(plan)
                         .contains(HINT)
                         .doesNotContain("workers")
                         .doesNotContainPattern("version [0-9a-f]{8}|site.*version"));
-        assertThat(List.of(good(Map.of(), diff("--show-values ")), good(Map.of(), diff("--show-values -o markdown "))))
+        assertThat(List.of(
+                        good(Map.of(), diff("--show-contents ")),
+                        good(Map.of(), diff("--show-contents -o markdown ")),
+                        onTerminal(Map.of(), "--show-values -o markdown ")))
                 .allSatisfy(plan -> assertThat(plan).contains("+workers 2").doesNotContain("hunter", "second-value"));
     }
 
@@ -119,7 +128,7 @@ class ChangedContentsTest {
                         "    port 8100: target 80 -> 8080",
                         "    network: front -> edge",
                         "    config site: content changed");
-        assertThat(good(Map.of(), diff("--show-values -o json ")))
+        assertThat(good(Map.of(), diff("--show-contents -o json ")))
                 .contains("ports 80/tcp", "ports 8080/tcp", "networks shop_front")
                 .doesNotContain("workers");
     }
@@ -129,10 +138,51 @@ class ChangedContentsTest {
         var viewer = cluster.channelAs(new Grant(Grant.Role.VIEW, List.of("shop"), List.of()));
         var stranger = cluster.channelAs(new Grant(Grant.Role.DEPLOY, List.of("blog"), List.of()));
 
-        assertThat(ProcessRun.over(viewer, words(diff("--show-values "))).out()).contains("-workers 1");
-        var refused = ProcessRun.over(stranger, words(diff("--show-values ")));
+        assertThat(ProcessRun.over(viewer, words(diff("--show-contents "))).out())
+                .contains("-workers 1");
+        var refused = ProcessRun.over(stranger, words(diff("--show-contents ")));
         assertThat(refused.err()).contains("Permission denied");
         assertThat(refused.out() + refused.err()).doesNotContain("workers");
+    }
+
+    @Test
+    void noOtherStepOfAPipelineShowsThem() throws IOException {
+        var variables = Map.of(
+                "CI",
+                "true",
+                "GITHUB_ACTIONS",
+                "true",
+                "GITHUB_STEP_SUMMARY",
+                write("summary.md", "").toString());
+        write("pool.yml", """
+                services:
+                  pool: {image: 'app:1', configs: [users], deploy: {update_config: {monitor: 1ms}}}
+                configs: {users: {file: users.txt}}
+                """);
+        var files = " --resolve-image never -c DIR/pool.yml pool";
+        write("users.txt", "\"app\" \"kq83ZmvTr2\"\n");
+        good(variables, "deploy" + files);
+        write("users.txt", "\"app\" \"Xw71pLdn4c\"\n");
+        assertThat(good(variables, "diff --show-contents" + files)).contains("kq83ZmvTr2", "Xw71pLdn4c");
+
+        var published = new StringBuilder();
+        for (var line : List.of(
+                "diff --show-values" + files,
+                "diff --show-values -o markdown" + files,
+                "diff --show-values -o json" + files,
+                "deploy --report junit=DIR/report.xml" + files,
+                "history --changes pool",
+                "history --changes -o json pool",
+                "status pool",
+                "rollback pool",
+                "deploy --progress json" + files)) {
+            var run = ProcessRun.interactively(cluster, variables, words(line));
+            assertThat(run.code()).as("%s: %s", line, run).isZero();
+            published.append(run.out()).append(run.err());
+        }
+        published.append(Files.readString(directory.resolve("summary.md")));
+        published.append(Files.readString(directory.resolve("report.xml")));
+        assertThat(published).contains("content changed").doesNotContain("kq83ZmvTr2", "Xw71pLdn4c");
     }
 
     @Test
@@ -156,7 +206,7 @@ class ChangedContentsTest {
         write("blog/conf/db.txt", "second-value");
 
         for (var selection : List.of("", " --service web")) {
-            assertThat(good(variables, "diff --project --resolve-image never --show-values" + selection))
+            assertThat(good(variables, "diff --project --resolve-image never --show-contents" + selection))
                     .contains("""
                                 --- ./conf/db.txt
                                 (not shown: the file is also a secret)

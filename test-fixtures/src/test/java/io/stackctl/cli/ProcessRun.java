@@ -16,6 +16,12 @@ import java.util.function.Supplier;
 
 /** The result of one command run against an in-process cluster. */
 public record ProcessRun(int code, String out, String err) {
+    private enum Terminals {
+        NONE,
+        STDOUT,
+        STDIN_AND_STDOUT
+    }
+
     public static ProcessRun of(ProcessCluster cluster, String... arguments) {
         return with(cluster, Map.of("USER", "tester"), arguments);
     }
@@ -27,31 +33,37 @@ public record ProcessRun(int code, String out, String err) {
     /** {@code err} receives the error output as it is written. */
     static ProcessRun with(
             ProcessCluster cluster, Map<String, String> variables, ByteArrayOutputStream err, String... arguments) {
-        return run(cluster::channel, variables, err, false, arguments);
+        return run(cluster::channel, variables, err, Terminals.NONE, arguments);
     }
 
     /** Runs the command with stdout on a terminal. */
     static ProcessRun onTerminal(ProcessCluster cluster, Map<String, String> variables, String... arguments) {
-        return run(cluster::channel, variables, new ByteArrayOutputStream(), true, arguments);
+        return run(cluster::channel, variables, new ByteArrayOutputStream(), Terminals.STDOUT, arguments);
+    }
+
+    /** Runs the command with terminals on stdin and stdout, so a person is present unless the variables include CI. */
+    static ProcessRun interactively(ProcessCluster cluster, Map<String, String> variables, String... arguments) {
+        return run(cluster::channel, variables, new ByteArrayOutputStream(), Terminals.STDIN_AND_STDOUT, arguments);
     }
 
     /** For a command that connects only once. It closes the channel. */
     static ProcessRun over(ManagedChannel channel, String... arguments) {
-        return run(() -> channel, Map.of(), new ByteArrayOutputStream(), false, arguments);
+        return run(() -> channel, Map.of(), new ByteArrayOutputStream(), Terminals.NONE, arguments);
     }
 
     private static ProcessRun run(
             Supplier<ManagedChannel> channels,
             Map<String, String> variables,
             ByteArrayOutputStream err,
-            boolean outIsTerminal,
+            Terminals terminals,
             String... arguments) {
         var out = new ByteArrayOutputStream();
         var terminal = new Terminal(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 InputStream.nullInputStream(),
-                outIsTerminal,
+                terminals == Terminals.STDIN_AND_STDOUT,
+                terminals != Terminals.NONE,
                 false);
         var context = new CommandContext(
                 terminal,

@@ -20,7 +20,15 @@ enum OptionCategory {
             "--renew-anon-volumes",
             "--to"),
     WAITING("Wait Options", "--detach", "--lock-wait", "--timeout"),
-    OUTPUT("Output Options", "--exit-code", "--output", "--progress", "--quiet", "--report", "--show-values"),
+    OUTPUT(
+            "Output Options",
+            "--exit-code",
+            "--output",
+            "--progress",
+            "--quiet",
+            "--report",
+            "--show-contents",
+            "--show-values"),
     OTHER("Options");
 
     private final String title;

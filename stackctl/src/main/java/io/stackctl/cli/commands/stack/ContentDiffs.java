@@ -61,7 +61,8 @@ final class ContentDiffs {
     static Map<String, List<String>> withheld(StackPlan plan) {
         return changedConfigs(plan).stream()
                 .collect(Collectors.toMap(
-                        step -> step.subject().name(), _ -> List.of("(to see the changed lines, add --show-values)")));
+                        step -> step.subject().name(),
+                        _ -> List.of("(to see the changed lines, add --show-contents)")));
     }
 
     private static List<PlanStep.NewVersion> changedConfigs(StackPlan plan) {

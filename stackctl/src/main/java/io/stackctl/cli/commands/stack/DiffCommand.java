@@ -61,9 +61,14 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
 
     @Option(
             names = "--show-values",
-            description =
-                    "Show the changed lines of configs and uploaded files even without a terminal; with -o markdown, also environment values, commands, health checks and labels")
+            description = "With -o markdown, show environment values, commands, health checks and labels")
     private boolean showValues;
+
+    @Option(
+            names = "--show-contents",
+            description =
+                    "Show the changed lines of configs and uploaded files even in a pipeline. They may hold passwords")
+    private boolean showContents;
 
     public DiffCommand(CommandContext context) {
         this.context = context;
@@ -123,14 +128,11 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
         }
     }
 
-    /** Files can hold passwords. Markdown is meant to be published, and some CI runners give their jobs a terminal. */
+    /** Files can hold passwords that no masking recognizes, and Markdown is meant to be published. */
     private boolean showsContents() {
         return switch (planFormat) {
-            case TEXT ->
-                showValues
-                        || (context.terminal().outIsTerminal()
-                                && context.environment().getOrDefault("CI", "").isEmpty());
-            case MARKDOWN -> showValues;
+            case TEXT -> showContents || context.isPersonPresent();
+            case MARKDOWN -> showContents || (showValues && context.isPersonPresent());
             case JSON -> false;
         };
     }
