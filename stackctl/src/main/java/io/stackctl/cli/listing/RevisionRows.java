@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Rows of {@code stackctl history}. */
 public final class RevisionRows {
@@ -110,9 +111,9 @@ public final class RevisionRows {
         if (!stack.current().equals(Optional.of(revision)) || revision.result() == StackRevision.Result.ROLLING) {
             return List.of();
         }
+        var running = services.stream().map(service -> service.service().spec()).collect(Collectors.toSet());
         return revision.services().entrySet().stream()
-                .filter(entry -> services.stream()
-                        .noneMatch(service -> service.service().spec().equals(entry.getValue())))
+                .filter(entry -> !running.contains(entry.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     }

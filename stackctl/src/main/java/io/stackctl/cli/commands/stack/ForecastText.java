@@ -8,7 +8,9 @@ import io.stackctl.rehearsal.Forecast;
 import io.stackctl.rehearsal.Forecast.TaskChanges;
 import io.stackctl.spec.Rollout;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -17,11 +19,13 @@ import java.util.stream.Collectors;
 final class ForecastText {
     private final StackPlan plan;
     private final Optional<Forecast> forecast;
+    private final Map<String, TaskChanges> changesByService = new HashMap<>();
 
     /** Without a forecast, as from an older manager, the text has only the planner's estimates. */
     ForecastText(StackPlan plan, Optional<Forecast> forecast) {
         this.plan = plan;
         this.forecast = forecast;
+        forecast.ifPresent(known -> known.services().forEach(tasks -> changesByService.put(tasks.service(), tasks)));
     }
 
     String headline(PlanStep.Change step) {
@@ -83,8 +87,9 @@ final class ForecastText {
     }
 
     private Optional<TaskChanges> changes(PlanStep step) {
+        String name = step.subject().name();
         return forecast.filter(_ -> step.subject().kind() == ObjectKind.SERVICE)
-                .map(known -> known.of(step.subject().name()));
+                .map(_ -> changesByService.getOrDefault(name, TaskChanges.none(name)));
     }
 
     List<String> placement() {

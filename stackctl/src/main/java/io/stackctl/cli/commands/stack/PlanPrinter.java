@@ -160,9 +160,12 @@ public final class PlanPrinter {
         }
     }
 
-    private static boolean repeatsImage(FieldChange field, List<FieldChange> fields) {
-        return field.path().equals(FreeTextFields.IMAGE_LABEL)
-                && fields.stream().anyMatch(other -> other.path().equals("image"));
+    private static boolean isImage(FieldChange field) {
+        return field.path().equals("image");
+    }
+
+    private static boolean isImageLabel(FieldChange field) {
+        return field.path().equals(FreeTextFields.IMAGE_LABEL);
     }
 
     private boolean isUpload(Subject subject) {
@@ -183,8 +186,10 @@ public final class PlanPrinter {
     }
 
     private void addFields(List<FieldChange> fields) {
-        var distinct =
-                fields.stream().filter(field -> !repeatsImage(field, fields)).toList();
+        boolean showsImage = fields.stream().anyMatch(PlanPrinter::isImage);
+        var distinct = fields.stream()
+                .filter(field -> !(showsImage && isImageLabel(field)))
+                .toList();
         FieldLines.of(plan.stack(), distinct, redaction).forEach(line -> lines.add("    " + line));
     }
 
@@ -223,12 +228,13 @@ public final class PlanPrinter {
     }
 
     private void addDrift() {
+        var withOtherImage = plan.drift().stream()
+                .filter(drift -> drift.field().filter(PlanPrinter::isImage).isPresent())
+                .map(drift -> drift.service())
+                .collect(Collectors.toSet());
         for (var drift : plan.drift()) {
-            var fields = plan.drift().stream()
-                    .filter(other -> other.service().equals(drift.service()))
-                    .flatMap(other -> other.field().stream())
-                    .toList();
-            if (drift.field().filter(field -> repeatsImage(field, fields)).isPresent()) {
+            if (withOtherImage.contains(drift.service())
+                    && drift.field().filter(PlanPrinter::isImageLabel).isPresent()) {
                 continue;
             }
             lines.add("! drift: " + drift.service() + " "

@@ -3,6 +3,7 @@ package io.stackctl.cli.commands.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.plan.FieldChange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -29,6 +30,19 @@ class FieldLinesTest {
                 .containsExactly("port 8100: target 80 -> 8080", "ports 80/tcp  - 8101");
         assertThat(lines(field("ports 1/udp", "10", "20"), field("ports 2/udp", "20", "10")))
                 .containsExactly("port 10/udp: target 1 -> 2", "port 20/udp: target 2 -> 1");
+    }
+
+    @Test
+    void aWholeRangeMovesAtTheLimitOfPorts() {
+        var fields = new ArrayList<FieldChange>();
+        var expected = new ArrayList<String>();
+        for (int port = 20_000; port < 25_000; port++) {
+            fields.add(field("ports " + port + "/udp", Integer.toString(port), ""));
+            fields.add(field("ports " + (port + 10_000) + "/udp", "", Integer.toString(port)));
+            expected.add("port " + port + "/udp: target " + port + " -> " + (port + 10_000));
+        }
+
+        assertThat(lines(fields.toArray(FieldChange[]::new))).isEqualTo(expected);
     }
 
     @Test
