@@ -18,12 +18,19 @@ import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.project.ProjectLifecycle;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Decides whether a service meets a {@code depends_on} condition. A service with a cron schedule always does. */
 final class DependencyConditions {
+    /** Ends the wait for a service that is awaited as a migration but never exits. */
+    private static final Duration LONGEST_MIGRATION = Duration.ofHours(24);
+
     private DependencyConditions() {}
 
     /** One task of any spec is enough to be started or healthy. A project's service is judged as in a project. */
@@ -86,15 +93,29 @@ final class DependencyConditions {
                 && !SlotUpdates.hasSpec(draft.state(), draft.spec(service), place);
     }
 
-    /** Whether an awaited migration is running. In a stack, it can outlast its own rollout unless it is a job. */
+    /** Whether the first attempt of an awaited migration is running. */
     static boolean isRunningToCompletion(TickDraft draft, Dependency dependency) {
-        ServiceSpec spec = draft.spec(dependency.service());
-        return dependency.condition() == Condition.COMPLETED
-                && !ProjectLifecycle.applies(spec)
-                && Release.failure(dependency.service()).isEmpty()
-                && anyTask(
-                        draft.slotIndex(dependency.service()).places(),
-                        task -> isInLoadBalancers(task) && task.attempts().total() == 0);
+        return runningMigration(draft, dependency)
+                .anyMatch(task -> task.attempts().total() == 0);
+    }
+
+    /** Until when a running migration suspends its dependents' deadlines. Empty if it is not running. */
+    static Optional<Instant> migrationLimit(TickDraft draft, Dependency dependency) {
+        return runningMigration(draft, dependency)
+                .map(task -> task.status().runningSince().orElse(task.notBefore()))
+                .min(Comparator.naturalOrder())
+                .map(since -> since.plus(LONGEST_MIGRATION));
+    }
+
+    /** In a stack, a migration can outlast its own rollout unless it is a job. */
+    private static Stream<Task> runningMigration(TickDraft draft, Dependency dependency) {
+        Service service = dependency.service();
+        if (dependency.condition() != Condition.COMPLETED
+                || ProjectLifecycle.applies(draft.spec(service))
+                || Release.failure(service).isPresent()) {
+            return Stream.empty();
+        }
+        return draft.state().tasks().of(service.id()).values().filter(DependencyConditions::isInLoadBalancers);
     }
 
     private static boolean isBoundToUnavailableNode(TickDraft draft, Place place) {

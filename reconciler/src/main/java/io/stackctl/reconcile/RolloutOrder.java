@@ -5,7 +5,6 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.Task;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.SlotHealth;
@@ -167,17 +166,18 @@ final class RolloutOrder {
             return Optional.of(draft.now());
         }
         return ProjectRollout.deadline(draft, service, rolling)
+                .or(() -> DependencyConditions.migrationLimit(draft, dependency))
                 .or(() -> Optional.of(deadlineFor(service, rolling, other)));
     }
 
-    /** Counts from when the dependency was allowed to start, because it may have had to wait too. */
+    /** Counts from when the dependency was allowed to start, because it may have had to wait too, or from the end of its first attempt. */
     private Instant deadlineFor(Service service, Progress.Rolling rolling, Service dependency) {
         Instant from = draft.state()
                 .tasks()
                 .of(dependency.id())
                 .values()
                 .filter(task -> task.attempts().total() == 0)
-                .map(Task::notBefore)
+                .map(task -> task.alive() ? task.notBefore() : task.status().at())
                 .filter(rolling.startedAt()::isBefore)
                 .max(Comparator.naturalOrder())
                 .orElse(rolling.startedAt());

@@ -257,9 +257,10 @@ final class RolloutStep {
             draft.wakeAt(service, giveUp.get());
         } else {
             // A rollback would interrupt a migration that may only be slow.
-            Rollout action = DependencyConditions.isRunningToCompletion(draft, dependency)
-                    ? policy.with(Rollout.OnFailure.PAUSE)
-                    : policy;
+            Rollout action =
+                    DependencyConditions.migrationLimit(draft, dependency).isPresent()
+                            ? policy.with(Rollout.OnFailure.PAUSE)
+                            : policy;
             draft.put(RolloutOutcome.dependencyFailed(draft, service, rolling, action, slots, dependency));
         }
     }

@@ -102,7 +102,7 @@ final class StartOrder {
                 && OutdatedTasks.isOutdated(draft, service, task);
     }
 
-    /** Whether the task's wait is not a failure, because its dependency is still rolling out or has just come up. */
+    /** Whether the task's wait is not a failure, because its dependency is still rolling out, is a running migration or has just come up. */
     boolean waitsForStartingDependency(Service service, Task task) {
         if (task.desired() != Desired.READY || !hasDependencies(service)) {
             return false;
@@ -115,7 +115,10 @@ final class StartOrder {
         }
         // If the whole rollout waits, the Updater stage decides when to give up.
         return blockingDependency(service).isPresent()
-                || isRolling(blocking.get().service());
+                || isRolling(blocking.get().service())
+                || DependencyConditions.migrationLimit(draft, blocking.get())
+                        .filter(limit -> !SlotRolloutStates.hasPassed(draft, service, limit))
+                        .isPresent();
     }
 
     /** Whether a scheduled task has a wait reason. */

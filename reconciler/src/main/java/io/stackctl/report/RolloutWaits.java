@@ -15,6 +15,7 @@ import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.text.BriefDuration;
 import java.time.Duration;
@@ -22,6 +23,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -41,7 +44,28 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         return status.services().stream()
                 .anyMatch(service -> service.service().progress() instanceof Progress.Rolling rolling
                         && (delayEnd(service, rolling).isPresent()
+                                || waitsForDependency(service, new TreeSet<>())
                                 || Place.all(service.tasks()).stream().anyMatch(RolloutWaits::isDeferred)));
+    }
+
+    /** Whether a direct or indirect dependency in a stack is rolling out, or is a migration that is running. */
+    private boolean waitsForDependency(ServiceState service, Set<String> visited) {
+        if (ProjectLifecycle.applies(service.spec()) || !visited.add(service.name())) {
+            return false;
+        }
+        return service.spec().dependencies().stream()
+                .flatMap(dependencies -> dependencies.on().entrySet().stream())
+                .filter(entry -> entry.getValue() != Condition.STARTED)
+                .anyMatch(entry -> status.services().stream()
+                        .filter(other -> other.name().equals(status.name() + "_" + entry.getKey()))
+                        .anyMatch(
+                                other -> isInProgress(other, entry.getValue()) || waitsForDependency(other, visited)));
+    }
+
+    private static boolean isInProgress(ServiceState dependency, Condition condition) {
+        return dependency.service().progress() instanceof Progress.Rolling
+                || (condition == Condition.COMPLETED
+                        && dependency.tasks().stream().anyMatch(task -> task.phase() == Phase.RUNNING));
     }
 
     /** Whether the service's rollout is within the delay between two replicas. */

@@ -233,7 +233,7 @@ public final class Agent {
                         .filter(spec ->
                                 spec.mode().job() || spec.container().labels().containsKey(EXITS))
                         .isPresent()) {
-            world.after(Images.recycles(image(key)) ? world.between(7_000, 9_000) : world.between(500, 5_000), () -> {
+            world.after(runTime(image(key)), () -> {
                 if (container.phase == Phase.RUNNING && !container.stopping && !engine.hides(container)) {
                     if (!Images.good(image(key))) {
                         world.coverage.hit(Fault.TASK_ENDED_EARLY);
@@ -242,6 +242,13 @@ public final class Agent {
                 }
             });
         }
+    }
+
+    private Duration runTime(String image) {
+        if (Images.completesSlowly(image)) {
+            return Images.LONG_JOB;
+        }
+        return Images.recycles(image) ? world.between(7_000, 9_000) : world.between(500, 5_000);
     }
 
     void fail(TaskKey key, Container container) {

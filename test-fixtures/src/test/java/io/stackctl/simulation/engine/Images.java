@@ -113,6 +113,11 @@ public final class Images {
         return image.startsWith("good-long-job");
     }
 
+    /** Whether a container needs {@link #LONG_JOB} to complete. */
+    static boolean completesSlowly(String image) {
+        return image.startsWith("batch-long");
+    }
+
     public static boolean hangs(String image) {
         return image.startsWith("hanging");
     }

@@ -2,15 +2,20 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cli.client.StatusReader;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.StackRevision.OnFailure;
 import io.stackctl.cluster.Task;
+import io.stackctl.node.control.StatusWriter;
 import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.report.RolloutWaits;
 import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.StoredReasons;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The updates and rollbacks of a stack follow the conditions in {@code depends_on}. */
@@ -93,13 +99,48 @@ class StackRolloutOrderTest {
         assertThat(current("migrate")).isEqualTo(migrations);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRunningMigrationSuspendsTheDeadlineAndTheDefaultTimeout(boolean firstDeploy) {
+        String web = " depends_on=migrate condition=COMPLETED";
+        if (!firstDeploy) {
+            steps.deploy("migrate batch:1 one-shot", "web good:1" + web);
+        }
+
+        steps.begin("migrate batch-long:2 one-shot replicas=1", "web good:2" + web);
+        run(Duration.ofSeconds(70));
+        assertThat(world.service("a_migrate").orElseThrow().progress()).isEqualTo(Progress.SETTLED);
+        assertThat(defersStart()).isTrue();
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
+        assertThat(lastUp("web")).isAfter(current("migrate").getFirst().status().at());
+        assertThat(defersStart()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HEALTHY, true", "STARTED, false"})
+    void theDefaultTimeoutDoesNotCountTheWaitForTheRolloutOfADependency(String condition, boolean deferred) {
+        String web = " depends_on=db condition=" + condition;
+        steps.deploy("db good:1 start-first", "web good:1 start-first" + web);
+
+        steps.begin("db hanging:2 start-first", "web hanging:2 start-first" + web);
+        run(Duration.ofSeconds(10));
+
+        assertThat(defersStart()).isEqualTo(deferred);
+        assertThat(steps.outcome()).isInstanceOf(Verdict.RolledBack.class);
+    }
+
     @Test
     void aMigrationThatNeverEndsPausesTheUpdateAndKeepsRunning() {
         String web = " depends_on=migrate condition=COMPLETED";
         steps.deploy("migrate good:1 one-shot", "web good:1" + web);
 
-        assertThat(steps.deploy("migrate good:2 no-restart", "web good:2" + web))
-                .isInstanceOf(Verdict.Failed.class);
+        steps.begin("migrate good:2 no-restart", "web good:2" + web);
+        run(Duration.ofMinutes(30));
+        assertThat(world.service("a_web").orElseThrow().progress()).isInstanceOf(Progress.Rolling.class);
+
+        run(Duration.ofHours(24));
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Failed.class);
         assertThat(current("web")).isEmpty();
         assertThat(current("migrate")).extracting(Task::phase).containsOnly(Phase.RUNNING);
     }
@@ -146,6 +187,16 @@ class StackRolloutOrderTest {
         deploy(OnFailure.PAUSE, "db broken:2", web("good:1") + " replicas=3");
 
         assertThat(tasks("web")).extracting(Task::phase).hasSize(3).containsOnly(Phase.RUNNING);
+    }
+
+    private void run(Duration time) {
+        world.after(time, () -> {});
+        world.runUntil(world.now.plus(time));
+    }
+
+    private boolean defersStart() {
+        return new RolloutWaits(StatusReader.read(StatusWriter.stack(world.state, "a")), Optional.empty())
+                .defersStart();
     }
 
     private static String web(String image) {
