@@ -7,8 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The {@code x-} keys that the schema declares, with the places where they belong. */
 final class ExtensionKeys {
@@ -23,6 +25,12 @@ final class ExtensionKeys {
 
     /** From this length, a name may have several typos. Shorter names are too close to unrelated words. */
     private static final int LONG_NAME = 10;
+
+    private static final Pattern NAME = Pattern.compile("\\p{L}[\\p{L}\\p{N} ._@/-]*+");
+
+    /** The words that some key of stackctl accepts. */
+    private static final Set<String> KEYWORDS =
+            Set.of("true", "false", "null", "yes", "no", "upload", "sync", "data", "node", "cluster", "engine");
 
     private static final SortedMap<String, List<String>> PLACES = readPlaces();
 
@@ -49,6 +57,13 @@ final class ExtensionKeys {
             String question = "did you mean `" + key + "`?";
             return keysOfMapping.contains(key) ? question : question + " It belongs on " + places;
         });
+    }
+
+    /** Whether the value is a name that the key of stackctl could not take, as in {@code x-owner: payments}. */
+    static boolean isMetadata(String written, String value) {
+        // Any name can be a command, and a job whose schedule is ignored runs at once.
+        boolean mayBeMeant = written.equals("x-schedule") || intended(written).equals(Optional.of("x-pre-deploy"));
+        return !mayBeMeant && NAME.matcher(value).matches() && !KEYWORDS.contains(value.toLowerCase(Locale.ROOT));
     }
 
     private static String bareName(String key) {

@@ -1,6 +1,7 @@
 package io.stackctl.compose;
 
 import io.stackctl.diagnostic.Code;
+import io.stackctl.yaml.ScalarValue;
 import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import io.stackctl.yaml.YamlPath;
@@ -70,15 +71,21 @@ final class IgnoredExtensions {
     private void checkUndeclared(Yaml.Entry entry, JsonNode keys, YamlPath path, String place) {
         Yaml.Key key = entry.key();
         ExtensionKeys.correction(key.name(), List.copyOf(keys.propertyNames()))
+                .filter(_ -> !isMetadata(entry))
                 .filter(_ -> path.length() > 0 || !definesAnchor(entry.value(), key.span()))
                 .ifPresent(correction -> warn(key, place, correction));
     }
 
+    private static boolean isMetadata(Yaml.Entry entry) {
+        return entry.value() instanceof Yaml.Scalar scalar
+                && scalar.value() instanceof ScalarValue.Text(var text)
+                && ExtensionKeys.isMetadata(entry.key().name(), text);
+    }
+
+    /** A stack ignores these keys silently, because one file may be deployed both as a stack and as a project. */
     private void checkProjectBind(Yaml.Key key, Yaml.Mapping mount) {
         if (!ValueReader.of(mount).text("type").orElse("").equals("bind")) {
             warn(key, "on a mount that is not a bind mount", "it belongs on a mount with `type: bind`");
-        } else if (context.reading() != Reading.PROJECT) {
-            warn(key, "without `--project`", "deploy with `--project`, or remove the key");
         }
     }
 

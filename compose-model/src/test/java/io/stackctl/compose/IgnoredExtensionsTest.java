@@ -236,15 +236,13 @@ class IgnoredExtensionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x-bind: data", "x-owner: 1000"})
-    void aKeyOfProjectBindsIsReportedOnOtherMountsAndInAStack(String entry) {
+    void aKeyOfProjectBindsIsReportedOnlyOnOtherMounts(String entry) {
         String key = entry.substring(0, entry.indexOf(':'));
         String file = "services: {web: {image: a, volumes: [{type: %s, target: /data, " + entry + "}]}}";
         String bind = file.formatted("bind, source: /srv");
 
         assertThat(at(key, bind, Reading.PROJECT)).isEmpty();
-        assertThat(at(key, bind, Reading.STACKCTL))
-                .extracting(Diagnostic::message)
-                .containsExactly("`" + key + "` has no effect without `--project`");
+        assertThat(at(key, bind, Reading.STACKCTL)).isEmpty();
         assertThat(at(key, file.formatted("volume"), Reading.PROJECT))
                 .extracting(Diagnostic::message)
                 .containsExactly("`" + key + "` has no effect on a mount that is not a bind mount");
@@ -254,5 +252,27 @@ class IgnoredExtensionsTest {
     void dockersRulesHaveNoSuchWarning() {
         assertThat(at("x-drian", "services: {web: {image: a, x-drian: 5s}}", Reading.DOCKER_STACK))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"x-owner: payments", "x-owners: Platform Team", "x-scheduler: airflow", "x-backup: nightly"})
+    void aNameThatOurKeyCouldNotTakeIsTheUsersOwnMetadata(String entry) {
+        for (Reading reading : READINGS) {
+            assertThat(load(reading, entry + "\nservices: {web: {image: a}}").all())
+                    .isEmpty();
+        }
+        assertThat(load(Reading.STACKCTL, "services: {web: {image: a, x-owner: ops@example.com}}")
+                        .all())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x-predeploy: migrate", "x-schedule: daily", "x-bind: sync", "x-disposable: true"})
+    void aWordThatMayBeMeantForOurKeyIsReported(String entry) {
+        assertThat(load(Reading.STACKCTL, entry + "\nservices: {web: {image: a}}")
+                        .all())
+                .extracting(Diagnostic::code)
+                .containsExactly(Code.IGNORED_KEY);
     }
 }
