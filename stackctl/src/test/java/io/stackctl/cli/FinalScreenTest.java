@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,9 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 class FinalScreenTest {
     private static final Pattern ERASE = Pattern.compile("\\e\\[(\\d+)A\\r\\e\\[J");
 
+    private final AtomicInteger listings = new AtomicInteger();
+
     private final FakeCluster cluster = new FakeCluster(new VolumesGrpc.VolumesImplBase() {
         @Override
         public void listVolumes(ListVolumesRequest request, StreamObserver<ListVolumesReply> to) {
+            listings.incrementAndGet();
             var reply = ListVolumesReply.newBuilder();
             reply.addVolumesBuilder().setName("demo_data").setStack("demo");
             reply.addVolumesBuilder().setName("other_data").setStack("other");
@@ -70,6 +74,18 @@ class FinalScreenTest {
                 101,
                 StackPhase.REMOVING,
                 service("web").removing().task(serving(1)).build()));
+    }
+
+    @Test
+    void aRemovalInAScriptDoesNotAskTheNodesForTheirVolumes() {
+        startRemoval();
+        cluster.states.add(status(102, StackPhase.ABSENT));
+
+        var run = CommandRun.of(cluster, "rm", "demo");
+
+        assertThat(run.code()).isZero();
+        assertThat(run.err()).contains("removed stack demo");
+        assertThat(listings).hasValue(0);
     }
 
     @Test

@@ -104,7 +104,8 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
 
     private ExitCode removeKeepingVolumes(ClusterClient client) throws Exception {
         var code = new StackRemoval(context, stacks, lockOption, wait).run(client, Set.of());
-        if (code == ExitCode.SUCCESS && !wait.detach && !wait.suppressesTextProgress()) {
+        // Listing volumes queries every node, which a script should not have to wait for.
+        if (code == ExitCode.SUCCESS && !wait.detach && wait.isLive(context)) {
             printKeptVolumes(client);
         }
         return code;
