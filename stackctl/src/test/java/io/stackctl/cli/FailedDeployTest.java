@@ -91,12 +91,12 @@ class FailedDeployTest {
         assertThat(run.code()).isEqualTo(4);
         assertThat(run.err())
                 .containsOnlyOnce("FAILED")
-                .containsOnlyOnce("exited with code 1")
+                .containsOnlyOnce("exit 1 after")
                 .containsOnlyOnce("3 tasks failed")
                 .doesNotContain("new2")
                 .endsWith("""
                         web: 3 tasks failed: exit 1
-                        deploy of demo failed and was not rolled back
+                        deploy of demo failed and was not rolled back: web.2 (app:1) exited with code 1 on node-b
                           Cause:    web.2 (app:1) exited with code 1 on node-b
                           Serving:  web 3 of 3, on an earlier version
                           Next:     stackctl logs --tail 20 demo_web
@@ -141,7 +141,7 @@ class FailedDeployTest {
         assertThat(run.code()).isEqualTo(3);
         assertThat(run.err()).endsWith("""
                         web: 3 tasks failed: exit 1
-                        deploy of demo failed and was rolled back
+                        deploy of demo failed and was rolled back: web.3 (app:1) exited with code 1 on node-b
                           Cause:    web.3 (app:1) exited with code 1 on node-b
                           Next:     stackctl ps demo
                         """);

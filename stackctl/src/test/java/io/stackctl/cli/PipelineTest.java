@@ -98,7 +98,9 @@ class PipelineTest {
                         + "%0A  Serving:  web 1 of 2, on app:1%0A            api 2 of 2, on app:1"
                         + "%0A  Next:     stackctl logs --tail 20 demo_web");
         assertThat(run.err())
-                .contains("failed and was rolled back\n::stop-commands::", "            | 503 no database\n");
+                .contains(
+                        "failed and was rolled back: web.2 (app:1) failed its health check on node-b\n::stop-commands::",
+                        "            | 503 no database\n");
         long opened =
                 lines.stream().filter(line -> line.startsWith("::group::")).count();
         assertThat(lines.stream().filter("::endgroup::"::equals).count()).isEqualTo(opened);

@@ -193,7 +193,7 @@ class WriteCommandsTest {
                 Optional.empty()));
         var run = CommandRun.of(cluster, "service", "update", "-q", "--image", "app:2", "web");
         assertThat(run.err()).endsWith("""
-                update of service web failed and was not rolled back
+                update of service web failed and was not rolled back: web: task ended early
                   Cause:    web: task ended early
                   Serving:  web is DOWN: 0 of 2 replicas serve
                   Next:     stackctl service ps --no-trunc demo_web

@@ -257,7 +257,10 @@ public final class DeployWait {
 
     private Optional<ExitCode> finishFailed(ExitCode code, String outcome, StackStatus status)
             throws InterruptedException {
-        printReport(awaited.operation() + " " + outcome, ReleaseReport.of(facts(status)));
+        ReleaseReport report = ReleaseReport.of(facts(status));
+        String headline = awaited.operation() + " " + outcome;
+        // Scripts take the cause from this line, so it repeats the block's first line.
+        printReport(headline, withCause(headline, report), report);
         return Optional.of(code);
     }
 
@@ -267,12 +270,20 @@ public final class DeployWait {
                 status, expected, awaited.scope(), awaited.history(client), specs, failures.witnessed());
     }
 
+    private static String withCause(String headline, ReleaseReport report) {
+        return report.cause().map(cause -> headline + ": " + cause.summary()).orElse(headline);
+    }
+
     private void printReport(String headline, ReleaseReport report) throws InterruptedException {
+        printReport(headline, headline, report);
+    }
+
+    private void printReport(String headline, String firstLine, ReleaseReport report) throws InterruptedException {
         Optional<Task> failed = report.cause().flatMap(FailureCause::task);
         List<String> log = failed.isPresent() ? logs.tail(failed.get(), failures.firstLike(failed.get())) : List.of();
         printRepeatCounts();
         warnAboutNodes();
-        context.printNotice(headline);
+        context.printNotice(firstLine);
         List<String> block = ReportBlock.lines(report, log);
         // The block quotes a container's output, which must not give commands to a CI runner.
         context.ciWorkflowCommands()
@@ -280,8 +291,7 @@ public final class DeployWait {
                         commands -> commands.verbatim(
                                 block.stream().map(context::hideSecrets).toList()),
                         () -> block.forEach(context::printNotice));
-        printer.onFinished(Optional.of(
-                report.cause().map(cause -> headline + ": " + cause.summary()).orElse(headline)));
+        printer.onFinished(Optional.of(withCause(headline, report)));
         annotate(headline + "\n" + String.join("\n", ReportBlock.withoutOutput(report)));
     }
 

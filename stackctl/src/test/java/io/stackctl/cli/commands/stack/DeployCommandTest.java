@@ -138,7 +138,7 @@ class DeployCommandTest {
         assertThat(run.err())
                 .contains("FAILED task 2 node-b: exit 1 after 2.3s", "| panic: missing REDIS_URL")
                 .endsWith("""
-                deploy of demo failed and was rolled back
+                deploy of demo failed and was rolled back: web.2 (app:1) exited with code 1 on node-b
                   Cause:    web.2 (app:1) exited with code 1 on node-b
                             | panic: missing REDIS_URL
                   Serving:  web is DOWN: 0 of 2 replicas serve
@@ -157,7 +157,10 @@ class DeployCommandTest {
                                 Progress.Direction.FORWARD, "update paused due to failure", Samples.START))
                         .build()));
         var run = deploy();
-        assertThat(run.err()).contains("failed and was not rolled back\n  Cause:    web: update paused due to failure");
+        assertThat(run.err())
+                .contains(
+                        "failed and was not rolled back: web: update paused due to failure\n",
+                        "\n  Cause:    web: update paused due to failure");
         assertThat(run.code()).isEqualTo(4);
     }
 
