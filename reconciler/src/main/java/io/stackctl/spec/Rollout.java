@@ -38,4 +38,8 @@ public record Rollout(
     public Rollout with(OnFailure other) {
         return new Rollout(parallelism, delay, monitor, maxFailureRatio, other, order);
     }
+
+    public Rollout withOrder(Order other) {
+        return new Rollout(parallelism, delay, monitor, maxFailureRatio, onFailure, other);
+    }
 }

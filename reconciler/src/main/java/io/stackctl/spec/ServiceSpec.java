@@ -190,6 +190,10 @@ public record ServiceSpec(
         return ServiceSpecCopy.of(this).update(other).build();
     }
 
+    public ServiceSpec withRollback(Rollout other) {
+        return ServiceSpecCopy.of(this).rollback(other).build();
+    }
+
     public ServiceSpec withContainer(ContainerSpec other) {
         return ServiceSpecCopy.of(this).container(other).build();
     }

@@ -1,6 +1,8 @@
 package io.stackctl.node.io;
 
 import com.google.protobuf.Message;
+import io.grpc.Context;
+import io.grpc.Contexts;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -16,13 +18,25 @@ import io.stackctl.wire.proto.ControlGrpc;
  * unknown field.
  */
 public final class ResponseFieldFilter implements ServerInterceptor {
+    private static final Context.Key<Integer> CLIENT_FORMAT =
+            Context.keyWithDefault("client-format", ReaderFormat.NEWEST);
+
+    /** The newest format that the client of the current call knows. */
+    public static int clientFormat() {
+        return CLIENT_FORMAT.get();
+    }
+
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         int clientFormat = ReaderFormat.of(headers);
         boolean compatible = clientFormat >= ReaderFormat.NEWEST
                 || !ControlGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
-        return next.startCall(compatible ? call : filtering(call, clientFormat), headers);
+        return Contexts.interceptCall(
+                Context.current().withValue(CLIENT_FORMAT, clientFormat),
+                compatible ? call : filtering(call, clientFormat),
+                headers,
+                next);
     }
 
     private static <Q, R> ServerCall<Q, R> filtering(ServerCall<Q, R> call, int clientFormat) {

@@ -41,6 +41,7 @@ final class RequestMessages {
                 .setStack(SpecCodec.toMessage(deploy.stack()))
                 .setPrune(deploy.prune())
                 .addAllSkippedServices(deploy.settings().skippedServices())
+                .addAllStatedRollbackOrders(deploy.settings().statedRollbackOrders())
                 .setResolveImage(resolveImage(deploy.resolveImage()))
                 .setAllowPending(deploy.allowPending())
                 .setAuthor(deploy.author())

@@ -119,6 +119,7 @@ public final class Requests {
      * @param timeout how long the client waits for the deploy; empty if it does not wait, or waits indefinitely
      * @param strictImages whether a tag that cannot be resolved is an error
      * @param skippedServices the full names of the services that the files define but the deploy leaves as they are
+     * @param statedRollbackOrders the full names of the services whose files set a rollback order
      */
     public record DeploySettings(
             String plan,
@@ -129,14 +130,25 @@ public final class Requests {
             boolean renewAnonymousVolumes,
             Optional<Duration> timeout,
             boolean strictImages,
-            List<String> skippedServices) {
+            List<String> skippedServices,
+            List<String> statedRollbackOrders) {
         public DeploySettings(
                 String plan,
                 Optional<StackRevision.OnFailure> onFailure,
                 int revisionsToKeep,
                 Optional<CanarySize> canary,
                 boolean inheritsPorts) {
-            this(plan, onFailure, revisionsToKeep, canary, inheritsPorts, false, Optional.empty(), false, List.of());
+            this(
+                    plan,
+                    onFailure,
+                    revisionsToKeep,
+                    canary,
+                    inheritsPorts,
+                    false,
+                    Optional.empty(),
+                    false,
+                    List.of(),
+                    List.of());
         }
 
         public DeploySettings renewingAnonymousVolumes(boolean renew) {
@@ -149,7 +161,8 @@ public final class Requests {
                     renew,
                     timeout,
                     strictImages,
-                    skippedServices);
+                    skippedServices,
+                    statedRollbackOrders);
         }
 
         /** Whether the managers would refuse the request while its images are not built or uploaded yet. */
@@ -167,7 +180,8 @@ public final class Requests {
                     renewAnonymousVolumes,
                     timeout,
                     strict,
-                    skippedServices);
+                    skippedServices,
+                    statedRollbackOrders);
         }
 
         public DeploySettings withTimeout(Optional<Duration> limit) {
@@ -180,7 +194,8 @@ public final class Requests {
                     renewAnonymousVolumes,
                     limit,
                     strictImages,
-                    skippedServices);
+                    skippedServices,
+                    statedRollbackOrders);
         }
 
         public DeploySettings skipping(List<String> services) {
@@ -193,6 +208,21 @@ public final class Requests {
                     renewAnonymousVolumes,
                     timeout,
                     strictImages,
+                    List.copyOf(services),
+                    statedRollbackOrders);
+        }
+
+        public DeploySettings withStatedRollbackOrders(List<String> services) {
+            return new DeploySettings(
+                    plan,
+                    onFailure,
+                    revisionsToKeep,
+                    canary,
+                    inheritsPorts,
+                    renewAnonymousVolumes,
+                    timeout,
+                    strictImages,
+                    skippedServices,
                     List.copyOf(services));
         }
 

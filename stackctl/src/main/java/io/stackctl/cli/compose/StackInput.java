@@ -17,6 +17,7 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.compose.model.Deploy;
 import io.stackctl.convert.FileContent;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ConfigSpec;
@@ -182,6 +183,7 @@ public final class StackInput {
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
                 settings.renewingAnonymousVolumes(renewAnonymousVolumes)
                         .withStrictImages(strictImages)
+                        .withStatedRollbackOrders(statedRollbackOrders(stack, file))
                         .skipping(skipped));
         var fileToBuild = Optional.of(file).filter(_ -> reading.builds());
         var locator = new ViolationLocator(stack, file.tree());
@@ -344,5 +346,15 @@ public final class StackInput {
         var contents = new TreeMap<String, Bytes>();
         files.forEach(file -> contents.put(file.name(), Bytes.of(file.bytes())));
         return contents;
+    }
+
+    private static List<String> statedRollbackOrders(String stack, ComposeFile file) {
+        return file.services().values().stream()
+                .filter(service -> service.deploy()
+                        .rollback()
+                        .flatMap(Deploy.Rollout::order)
+                        .isPresent())
+                .map(service -> stack + "_" + service.name())
+                .toList();
     }
 }

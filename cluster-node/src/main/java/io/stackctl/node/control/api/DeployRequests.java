@@ -12,7 +12,9 @@ import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.registry.RequestCredentials;
 import io.stackctl.node.control.registry.UncheckedImages;
 import io.stackctl.node.control.request.ContentVault;
+import io.stackctl.node.control.request.DefaultRollbackOrders;
 import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.node.io.ResponseFieldFilter;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.ObjectKind;
@@ -168,7 +170,9 @@ final class DeployRequests {
                 message.getAuthor(),
                 message.getMessage(),
                 message.hasGitRevision() ? Optional.of(message.getGitRevision()) : Optional.empty(),
-                origin(message));
+                origin(message),
+                DefaultRollbackOrders.of(
+                        stack, message.getStatedRollbackOrdersList(), ResponseFieldFilter.clientFormat()));
     }
 
     private static RevisionOrigin origin(DeployRequest message) {

@@ -53,7 +53,8 @@ public final class StackRequests {
             String author,
             String message,
             Optional<String> gitRevision,
-            RevisionOrigin origin)
+            RevisionOrigin origin,
+            DefaultRollbackOrders defaultOrders)
             implements Request<Deployed> {
         @Override
         public String reason() {
@@ -69,13 +70,31 @@ public final class StackRequests {
                 return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, problem.get()));
             }
             var planContext = new PlanContext(context.now(), context.ids(), author, message, gitRevision, origin);
-            return planned(StackPlanner.deploy(state, stack, options, contents, planContext), state, logins);
+            return planned(
+                    StackPlanner.deploy(state, effectiveStack(state), options, contents, planContext), state, logins);
         }
 
         /** Returns the exact plan that the deploy would apply to that state. */
         public io.stackctl.plan.Planned preview(ClusterState state) {
+            return preview(state, effectiveStack(state), options);
+        }
+
+        private io.stackctl.plan.Planned preview(ClusterState state, StackSpec spec, DeployOptions chosen) {
             var planContext = new PlanContext(state.at(), new RandomIds(), author, message, gitRevision, origin);
-            return StackPlanner.plan(state, stack, options, contents, planContext);
+            return StackPlanner.plan(state, spec, chosen, contents, planContext);
+        }
+
+        private StackSpec effectiveStack(ClusterState state) {
+            var unreviewed = new DeployOptions(
+                    options.prune(),
+                    true,
+                    Optional.empty(),
+                    options.onFailure(),
+                    options.keep(),
+                    options.canary(),
+                    options.renewAnonymousVolumes(),
+                    options.timeout());
+            return defaultOrders.keepIfUnchanged(stack, state, trial -> preview(state, trial, unreviewed));
         }
 
         @Override
