@@ -4,8 +4,15 @@ import static io.stackctl.spec.Rollout.Order.START_FIRST;
 import static io.stackctl.spec.Rollout.Order.STOP_FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.MethodDescriptor;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.spec.Rollout;
+import io.stackctl.wire.proto.DeployRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients with different defaults for the rollback order agree that an unchanged start-first file is no change. */
 class DefaultRollbackOrderTest {
-    /** The last format whose CLI sends stop-first for an omitted order, as {@code --compat} does. */
+    /** The last format whose CLI sends stop-first for an omitted order. */
     private static final int STOP_FIRST_CLIENT = 11;
 
     @TempDir
@@ -38,7 +45,7 @@ class DefaultRollbackOrderTest {
 
     @Test
     void aStoredStopFirstStaysUntilTheServiceChanges() throws IOException {
-        runOlderClient("deploy", file("app:1", ""));
+        runOlderClient("deploy");
         assertThat(storedOrder()).isEqualTo(STOP_FIRST);
 
         run(0, "diff --exit-code", file("app:1", ""));
@@ -54,8 +61,8 @@ class DefaultRollbackOrderTest {
     void anOlderClientDoesNotChangeTheOrderBack() throws IOException {
         run(0, "deploy", file("app:1", ""));
 
-        runOlderClient("diff --exit-code", file("app:1", ""));
-        runOlderClient("deploy", file("app:1", ""));
+        runOlderClient("diff --exit-code");
+        runOlderClient("deploy");
 
         assertThat(storedOrder()).isEqualTo(START_FIRST);
         assertThat(revisions()).isEqualTo(1);
@@ -92,8 +99,10 @@ class DefaultRollbackOrderTest {
         assertThat(run.code()).as("%s: %s", command, run).isEqualTo(code);
     }
 
-    private void runOlderClient(String command, Path file) throws IOException {
-        var run = ProcessRun.over(cluster.channelOfFormat(STOP_FIRST_CLIENT), arguments(command + " --compat", file));
+    /** Sends what that client sends for the file without an order. */
+    private void runOlderClient(String command) throws IOException {
+        var channel = cluster.channelOfFormat(STOP_FIRST_CLIENT, new WithoutStatedOrders());
+        var run = ProcessRun.over(channel, arguments(command, file("app:1", ", order: stop-first")));
         assertThat(run.code()).as("%s: %s", command, run).isZero();
     }
 
@@ -116,5 +125,23 @@ class DefaultRollbackOrderTest {
                 .orElseThrow()
                 .revisions()
                 .size();
+    }
+
+    private static final class WithoutStatedOrders implements ClientInterceptor {
+        @Override
+        public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+            return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                @Override
+                @SuppressWarnings("unchecked") // Clearing a field does not change the message's type.
+                public void sendMessage(Q message) {
+                    super.sendMessage(
+                            message instanceof DeployRequest request
+                                    ? (Q) request.toBuilder()
+                                            .clearStatedRollbackOrders()
+                                            .build()
+                                    : message);
+                }
+            };
+        }
     }
 }

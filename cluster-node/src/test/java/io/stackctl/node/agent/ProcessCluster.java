@@ -214,7 +214,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** A new channel whose calls come from a CLI that knows no later format; the caller closes it. */
-    public ManagedChannel channelOfFormat(int format) throws IOException {
+    public ManagedChannel channelOfFormat(int format, ClientInterceptor interceptor) throws IOException {
         var serverName = UUID.randomUUID().toString();
         var builder = InProcessServerBuilder.forName(serverName)
                 .intercept(Caller.local())
@@ -225,7 +225,7 @@ public final class ProcessCluster implements AutoCloseable {
         headers.put(
                 Metadata.Key.of("stackctl-reads-format", Metadata.ASCII_STRING_MARSHALLER), Integer.toString(format));
         return InProcessChannelBuilder.forName(serverName)
-                .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .intercept(MetadataUtils.newAttachHeadersInterceptor(headers), interceptor)
                 .build();
     }
 
