@@ -1,5 +1,6 @@
 package io.stackctl.backup;
 
+import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.ClusterState;
@@ -36,11 +37,21 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
     /** Marks a snapshot whose files were read while tasks could still write to them. */
     public static final String LIVE = "consistency=live";
 
-    public static final Comparator<BackupSnapshot> OLDEST_FIRST =
-            Comparator.comparing(BackupSnapshot::time).thenComparing(BackupSnapshot::id);
+    /**
+     * The order in which one cluster and its ancestors began their backups, whatever the clocks showed. The result of
+     * each backup raises the precedence, and so do a recovery and a restore of the cluster.
+     */
+    public static final Comparator<BackupSnapshot> OLDEST_FIRST = Comparator.comparingLong(BackupSnapshot::precedence)
+            .thenComparing(BackupSnapshot::time)
+            .thenComparing(BackupSnapshot::id);
+
+    private static final String REVISION = "revision";
+    private static final String PRECEDENCE = "precedence";
+    private static final String STATE_SAVED = "state-saved";
 
     static final String MANUAL = "trigger=manual";
     private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final Pattern SUBJECT =
             Pattern.compile("(volume|dump)/([a-zA-Z0-9][\\w.-]{0,254})/([\\w.-]{0,300})");
 
@@ -139,7 +150,39 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
     static List<String> lineTags(ClusterState state) {
         return List.of(
                 tag("line", state.settings().backupLines().current().toEpochMilli()),
-                tag("revision", state.revision().value()));
+                tag(REVISION, state.revision().value()),
+                tag(PRECEDENCE, state.precedence()));
+    }
+
+    /** Records when the cluster last saved its state to the repository, as a second opinion on a new snapshot's date. */
+    public static List<String> clockTags(ClusterState state, String repository) {
+        return state.backupStatuses()
+                .get(BackupStatus.key(repository, Subject.of(Kind.CLUSTER)))
+                .flatMap(BackupStatus::lastSuccess)
+                .map(time -> List.of(tag(STATE_SAVED, time.toEpochMilli())))
+                .orElse(List.of());
+    }
+
+    /** When the preceding backup of the cluster state began, by the leader's clock. */
+    Optional<Instant> stateSavedAt() {
+        long millis = number(STATE_SAVED);
+        return millis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
+    }
+
+    /**
+     * The {@link ClusterState#precedence} when the backup began. A snapshot without it has its revision instead, which is
+     * the same until the cluster recovers from a loss of quorum, or else 0.
+     */
+    long precedence() {
+        long precedence = number(PRECEDENCE);
+        return precedence == 0 ? number(REVISION) : precedence;
+    }
+
+    /** Whether the snapshot was taken after this state of its cluster or of an ancestor. */
+    boolean isLaterThan(ClusterState saved) {
+        long ofState = number(PRECEDENCE) == 0 ? saved.revision().value() : saved.precedence();
+        boolean orderIsKnown = precedence() != 0 && precedence() != ofState;
+        return orderIsKnown ? precedence() > ofState : time.isAfter(saved.at());
     }
 
     /** The cluster's line of backups. A snapshot without the tag belongs to {@link BackupLines#ORIGINAL}. */
@@ -169,7 +212,7 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
                 && isInHistoryOf(state)
                 && state.settings().backupLines().deletions().stream()
                         .anyMatch(deletion -> deletion.covers(subject.name(), subject.copy())
-                                && number("revision") <= deletion.revision());
+                                && number(REVISION) <= deletion.revision());
     }
 
     /** Whether {@code target} names one of the snapshot's stacks, services or volumes. */
@@ -214,11 +257,19 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
     }
 
     private long number(String key) {
-        return value(key).matches("[0-9]{1,18}") ? Long.parseLong(value(key)) : 0;
+        String value = value(key);
+        return NUMBER.matcher(value).matches() ? Long.parseLong(value) : 0;
     }
 
     private String value(String key) {
-        return values(tags, key).findFirst().orElse("");
+        // A loop, because sorting calls this for every comparison.
+        String prefix = key + "=";
+        for (String tag : tags) {
+            if (tag.startsWith(prefix)) {
+                return tag.substring(prefix.length());
+            }
+        }
+        return "";
     }
 
     static Stream<String> values(List<String> tags, String key) {

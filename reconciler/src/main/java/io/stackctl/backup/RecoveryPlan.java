@@ -13,7 +13,6 @@ import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -49,8 +48,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
             boolean missingFromState = !users.of(copy.name()).isEmpty()
                     && (match.replacesExistingCopy() || !users.isGlobal(copy.name()))
                     && (recordedCopies.isEmpty()
-                            || (!recordedCopies.containsKey(copy.node())
-                                    && snapshot.time().isAfter(saved.at())));
+                            || (!recordedCopies.containsKey(copy.node()) && snapshot.isLaterThan(saved)));
             if (lost.test(copy.node())
                     && (missingFromState || (match.replacesExistingCopy() && copies.contains(copy)))) {
                 if (planned.restoresDeletedVolume(saved, snapshot)) {
@@ -83,8 +81,8 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                         new VolumeCopy(planned.volume(), planned.restore().from()),
                         planned.restore(),
                         (newest, unfinished) -> snapshots.stream()
-                                        .anyMatch(snapshot -> snapshot.id().equals(newest.snapshot())
-                                                && snapshot.time().isAfter(saved.at()))
+                                        .anyMatch(snapshot ->
+                                                snapshot.id().equals(newest.snapshot()) && snapshot.isLaterThan(saved))
                                 ? newest
                                 : unfinished));
 
@@ -129,20 +127,22 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                         .toList()));
         changes.addAll(clearLostSlots(saved, lost));
         saved.backupStatuses()
-                .forEach(status -> withLaterBackup(status, snapshots)
+                .forEach(status -> withLaterBackup(saved, status, snapshots)
                         .map(Change.PutBackupStatus::new)
                         .ifPresent(changes::add));
         return new RecoveryPlan(changes, warnings);
     }
 
     /** A saved state records neither its own backup nor the later ones of its volumes. */
-    private static Optional<BackupStatus> withLaterBackup(BackupStatus status, List<BackupSnapshot> snapshots) {
+    private static Optional<BackupStatus> withLaterBackup(
+            ClusterState saved, BackupStatus status, List<BackupSnapshot> snapshots) {
         return snapshots.stream()
                 .filter(snapshot -> snapshot.repository().equals(status.repository())
                         && snapshot.subjects().contains(status.subject()))
+                .max(BackupSnapshot.OLDEST_FIRST)
+                .filter(newest -> newest.isLaterThan(saved)
+                        || status.lastSuccess().stream().allMatch(newest.time()::isAfter))
                 .map(BackupSnapshot::time)
-                .max(Comparator.naturalOrder())
-                .filter(time -> status.lastSuccess().stream().allMatch(time::isAfter))
                 .map(time -> new BackupStatus(
                         status.repository(),
                         status.subject(),

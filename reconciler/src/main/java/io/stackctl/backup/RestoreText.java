@@ -12,7 +12,11 @@ public final class RestoreText {
     /** The backup's ID, age and origin. */
     public static String source(ClusterState state, BackupSnapshot snapshot, Instant now) {
         return "backup " + snapshot.backupId() + " of " + snapshot.time().truncatedTo(ChronoUnit.SECONDS)
-                + " (" + age(Duration.between(snapshot.time(), now)) + " old, taken on " + snapshot.hostname() + " by "
+                + " ("
+                + (SnapshotDates.isInFuture(snapshot, now)
+                        ? "dated in the future"
+                        : age(Duration.between(snapshot.time(), now)) + " old")
+                + ", taken on " + snapshot.hostname() + " by "
                 + (snapshot.isInHistoryOf(state) ? "this cluster" : "cluster " + snapshot.origin())
                 + ", in " + snapshot.repository() + ")"
                 + (snapshot.live() ? ", which was taken without a pause and may be inconsistent" : "");

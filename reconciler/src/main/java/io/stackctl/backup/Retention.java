@@ -1,5 +1,6 @@
 package io.stackctl.backup;
 
+import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.spec.backup.BackupPolicy;
@@ -35,9 +36,13 @@ public final class Retention {
      */
     public static List<BackupSnapshot> expired(
             ClusterState state, String repository, List<BackupSnapshot> snapshots, Instant wallTime) {
-        // The cluster time does not follow a wall clock that jumps ahead, so a backup must be old by both clocks.
-        Instant now = Collections.min(List.of(wallTime, state.at()));
-        Instant latest = Collections.min(List.of(wallTime, state.at().plus(MAX_SNAPSHOT_LEAD)));
+        List<BackupSnapshot> line = snapshots.stream()
+                .filter(snapshot -> snapshot.isInLineOf(state))
+                .sorted(BackupSnapshot.OLDEST_FIRST)
+                .toList();
+        Instant limit = followsWallClock(state, line, wallTime) ? wallTime : state.at();
+        Instant latest = Collections.min(List.of(wallTime, limit.plus(MAX_SNAPSHOT_LEAD)));
+        var clock = new ClockSteps(line, Collections.min(List.of(wallTime, limit)));
         var jobs = new TreeMap<String, BackupJob>();
         for (var job : BackupJob.all(state)) {
             if (job.repository().equals(repository) && job.source().obstacle().isEmpty()) {
@@ -45,10 +50,8 @@ public final class Retention {
             }
         }
         // Ignore snapshots dated in the future: they would count as the newest and make valid snapshots expire.
-        var candidates = snapshots.stream()
-                .filter(snapshot ->
-                        snapshot.isInLineOf(state) && !snapshot.time().isAfter(latest))
-                .sorted(BackupSnapshot.OLDEST_FIRST.reversed())
+        var candidates = line.reversed().stream()
+                .filter(snapshot -> !snapshot.time().isAfter(latest))
                 .toList();
         var series = new TreeMap<String, List<BackupSnapshot>>();
         var kept = new TreeSet<String>();
@@ -71,9 +74,10 @@ public final class Retention {
             }
         }
         series.forEach((subject, newestFirst) -> Optional.ofNullable(jobs.get(subject))
-                .map(job -> kept(newestFirst, job, now))
+                .map(job -> kept(newestFirst, job, clock))
                 .orElse(newestFirst)
                 .forEach(snapshot -> kept.add(snapshot.id())));
+        clock.witnesses(MIN_MANUAL_RETENTION).forEach(snapshot -> kept.add(snapshot.id()));
         state.volumes().forEach(volume -> volume.restores().forEach(restore -> kept.add(restore.snapshot())));
         // The policy of a service without a spec may retain more than those of the volume's other services.
         List<String> unknownServices =
@@ -81,27 +85,55 @@ public final class Retention {
         return candidates.stream()
                 .filter(snapshot -> Collections.disjoint(snapshot.services(), unknownServices))
                 .filter(snapshot -> !kept.contains(snapshot.id())
-                        && !(snapshot.manual()
-                                && snapshot.time().plus(MIN_MANUAL_RETENTION).isAfter(now)))
+                        && (!snapshot.manual() || clock.hasAge(snapshot, MIN_MANUAL_RETENTION)))
                 .toList();
     }
 
-    private static List<BackupSnapshot> kept(List<BackupSnapshot> newestFirst, BackupJob job, Instant now) {
+    /**
+     * The cluster time does not follow a wall clock that jumps ahead, so a backup must normally be old by both clocks.
+     * But the jump may have been a correction, after which the cluster time stays behind for the leader's whole term. A
+     * large jump is therefore left to {@link ClockSteps}, if the repository has the snapshots that show it.
+     */
+    private static boolean followsWallClock(ClusterState state, List<BackupSnapshot> line, Instant wallTime) {
+        return wallTime.isAfter(state.at().plus(ClockSteps.MIN_STEP))
+                && line.stream().anyMatch(snapshot -> snapshot.kind() == Kind.CLUSTER);
+    }
+
+    private static List<BackupSnapshot> kept(List<BackupSnapshot> newestFirst, BackupJob job, ClockSteps clock) {
         List<BackupPolicy> policies = job.policies();
         if (policies.isEmpty()) {
             return newestFirst;
         }
-        var kept = new ArrayList<>(RetentionGrace.kept(newestFirst, job.source(), now));
+        var kept = new ArrayList<>(RetentionGrace.kept(newestFirst, job.source(), clock));
         newestFirst.stream().filter(snapshot -> !snapshot.live()).findFirst().ifPresent(kept::add);
         for (var policy : policies) {
-            policy.keep().forEach((period, count) -> {
-                var periods = new TreeSet<String>();
-                for (var snapshot : newestFirst) {
-                    if (periods.size() < count && periods.add(period(snapshot, period, ZoneId.of(policy.timezone())))) {
-                        kept.add(snapshot);
-                    }
-                }
-            });
+            ZoneId zone = ZoneId.of(policy.timezone());
+            policy.keep()
+                    .forEach((period, count) -> kept.addAll(newestOfPeriods(newestFirst, period, count, zone, clock)));
+        }
+        return kept;
+    }
+
+    /**
+     * Returns the newest snapshot of each of the last periods. Dates on either side of a jump of the clock cannot be
+     * compared, so a jump always ends a period. It may split a real one in two, so it also adds one to the count.
+     */
+    private static List<BackupSnapshot> newestOfPeriods(
+            List<BackupSnapshot> newestFirst, BackupPolicy.Period period, int count, ZoneId zone, ClockSteps clock) {
+        var kept = new ArrayList<BackupSnapshot>();
+        var periods = new TreeSet<String>();
+        int remaining = count;
+        for (int index = 0; index < newestFirst.size() && remaining > 0; index++) {
+            BackupSnapshot snapshot = newestFirst.get(index);
+            boolean followedByJump = index > 0 && clock.jumpedBetween(snapshot, newestFirst.get(index - 1));
+            if (followedByJump && period != BackupPolicy.Period.LAST) {
+                periods.clear();
+                periods.add(period(snapshot, period, zone));
+                kept.add(snapshot);
+            } else if (periods.add(period(snapshot, period, zone))) {
+                kept.add(snapshot);
+                remaining--;
+            }
         }
         return kept;
     }

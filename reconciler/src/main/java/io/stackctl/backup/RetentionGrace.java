@@ -4,7 +4,6 @@ import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.spec.backup.BackupPolicy.Period;
 import io.stackctl.spec.backup.DeclaredRetention;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,7 +31,7 @@ final class RetentionGrace {
     }
 
     /** Returns the snapshots of one volume or dump that the grace period keeps. */
-    static List<BackupSnapshot> kept(List<BackupSnapshot> newestFirst, BackupSource source, Instant now) {
+    static List<BackupSnapshot> kept(List<BackupSnapshot> newestFirst, BackupSource source, ClockSteps clock) {
         if (source.kind() == Kind.CLUSTER) {
             return List.of();
         }
@@ -46,7 +45,7 @@ final class RetentionGrace {
             }
             // This snapshot dates the change. If it were deleted, a later one would start the period again.
             BackupSnapshot firstAfter = newestFirst.get(index - 1);
-            return firstAfter.time().plus(GRACE).isAfter(now) ? newestFirst : List.of(firstAfter);
+            return clock.hasAge(firstAfter, GRACE) ? List.of(firstAfter) : newestFirst;
         }
         return List.of();
     }

@@ -7,6 +7,7 @@ import io.stackctl.volume.VolumeUsers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -95,6 +96,29 @@ public final class SnapshotChoice {
         }
     }
 
+    /**
+     * Refuses a choice between lines that may rest on a wrong date. Only dates show which copy of a cluster outlived
+     * the other.
+     *
+     * @param chosen the result of {@link #forRecovery} for the other arguments
+     */
+    public static void requireComparableLines(
+            BackupSnapshot chosen, List<BackupSnapshot> candidates, List<BackupSnapshot> all, Instant now)
+            throws RestoreRefusal {
+        SortedMap<String, BackupSnapshot> ends = newestByOrigin(all);
+        ends.keySet().retainAll(newestByOrigin(candidates).keySet());
+        boolean hasDoubtfulEnd = ends.values().stream()
+                .anyMatch(end -> SnapshotDates.isInFuture(end, now) || SnapshotDates.isBackdated(end));
+        boolean rejectsBackdatedCopy = candidates.stream()
+                .anyMatch(other -> other.precedence() > chosen.precedence() && SnapshotDates.isBackdated(other));
+        if (ends.size() > 1 && (hasDoubtfulEnd || rejectsBackdatedCopy)) {
+            throw refusal(
+                    "the backups are from several copies of the cluster, and their dates cannot be trusted because a clock is or was wrong",
+                    ClusterState.EMPTY,
+                    candidates);
+        }
+    }
+
     private static void requireOneClusterId(ClusterState state, List<BackupSnapshot> candidates) throws RestoreRefusal {
         if (candidates.stream().map(BackupSnapshot::clusterId).distinct().count() > 1) {
             throw refusal("the backups are from several clusters", state, candidates);
@@ -135,7 +159,7 @@ public final class SnapshotChoice {
     private static RestoreRefusal refusal(String problem, ClusterState state, List<BackupSnapshot> candidates) {
         return new RestoreRefusal(problem + "; select one with --cluster: "
                 + newestByOrigin(candidates).values().stream()
-                        .sorted(BackupSnapshot.OLDEST_FIRST.reversed())
+                        .sorted(Comparator.comparing(BackupSnapshot::time).reversed())
                         .limit(MAX_LISTED_ORIGINS)
                         .map(last -> last.origin() + " (" + (last.isInHistoryOf(state) ? "this cluster, " : "")
                                 + "until " + last.time().truncatedTo(ChronoUnit.SECONDS) + ")")

@@ -33,8 +33,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /** Restores a backup to disk, with this host as the cluster's only manager. */
@@ -106,8 +109,7 @@ public final class ClusterRestore {
                 cluster = cluster.onNewHost(
                         former, new NodeId(new RandomIds().next()), recovery.get()::keepsNode, Instant.now());
             }
-            cluster = cluster.with(
-                    List.of(new Change.PutSettings(settings(cluster.state().settings(), options))));
+            cluster = cluster.with(List.of(new Change.PutSettings(settings(cluster.state(), options))));
             var self = cluster.self();
             var identity = new NodeIdentity(label.cluster(), self.id(), self.incarnation(), listenAddress, address);
             var warnings = new ArrayList<>(cluster.standbyWarnings());
@@ -125,12 +127,18 @@ public final class ClusterRestore {
     }
 
     /** Begins a new line of backups, and turns volume failover off. This daemon is the only manager, so the format may rise. */
-    private static ClusterSettings settings(ClusterSettings saved, RestoreOptionsMessage options)
-            throws DecodeException {
+    private static ClusterSettings settings(ClusterState state, RestoreOptionsMessage options) throws DecodeException {
         var now = Instant.now();
-        var until = options.getRepository().hasAt()
-                ? BackupCodec.time(options.getRepository().getAt())
-                : now;
+        ClusterSettings saved = state.settings();
+        // The last backups are inherited even if this host's clock is behind the one that dated them.
+        Instant until = state.backupStatuses()
+                .values()
+                .flatMap(status -> status.lastSuccess().stream())
+                .reduce(now, BinaryOperator.maxBy(Comparator.naturalOrder()));
+        if (options.getRepository().hasAt()) {
+            until = Collections.min(
+                    List.of(until, BackupCodec.time(options.getRepository().getAt())));
+        }
         return saved.withFormat(Math.max(saved.format(), Feature.BACKUP_LINES.format()))
                 .withBackupLines(saved.backupLines().forked(now, until))
                 .waitingForVolumes(true);

@@ -58,7 +58,7 @@ public record BackupLines(List<Fork> forks, List<Deletion> deletions) {
     /** Begins the line of a cluster that is restored now, from backups that are no later than {@code until}. */
     public BackupLines forked(Instant now, Instant until) {
         var extended = new ArrayList<>(forks);
-        extended.add(new Fork(now.truncatedTo(ChronoUnit.MILLIS), until.isBefore(now) ? until : now));
+        extended.add(new Fork(now.truncatedTo(ChronoUnit.MILLIS), until));
         return new BackupLines(extended, deletions);
     }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.cli.listing;
 
+import io.stackctl.backup.SnapshotDates;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.template.Value;
 import io.stackctl.text.ImageName;
@@ -26,6 +27,11 @@ public final class Cells {
     /** Formats an age, such as {@code About a minute ago}. */
     public static String ago(Instant then, Instant now) {
         return Durations.human(Duration.between(then, now)) + " ago";
+    }
+
+    /** The age of a backup. One that a wrong clock dated must not pass for a fresh one. */
+    public static String backupAge(Instant then, Instant now) {
+        return SnapshotDates.isClearlyAfter(then, now) ? "in the future" : ago(then, now);
     }
 
     public static String lowercaseAgo(Instant then, Instant now) {

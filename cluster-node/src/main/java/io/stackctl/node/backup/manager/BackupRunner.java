@@ -6,6 +6,7 @@ import io.stackctl.backup.BackupSchedule;
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.backup.RepositoryDamage;
 import io.stackctl.backup.Retention;
+import io.stackctl.backup.SnapshotDates;
 import io.stackctl.backup.VolumeLines;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.containment.Bug;
@@ -94,6 +95,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         }
         var repository = OpenRepository.of(state, job.repository());
         var tags = new ArrayList<>(source.tags(state, id, operation.client().isPresent()));
+        tags.addAll(BackupSnapshot.clockTags(state, job.repository()));
         tags.addAll(VolumeLines.startTags(state, job));
         try {
             switch (source.kind()) {
@@ -169,6 +171,20 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         }
     }
 
+    private static void warnAboutFutureDates(String name, List<BackupSnapshot> snapshots, Operation operation)
+            throws StatusException, InterruptedException {
+        Instant now = Instant.now();
+        long count = snapshots.stream()
+                .filter(snapshot -> snapshot.isInLineOf(operation.state()) && SnapshotDates.isInFuture(snapshot, now))
+                .count();
+        if (count == 0) {
+            return;
+        }
+        String warning = "repository " + name + " has snapshots that are dated in the future (" + count
+                + "), which do not expire before that date; correct the leader's clock, or if it is right, remove them with `restic forget`";
+        operation.warn(warning);
+    }
+
     private static void prune(String name, OpenRepository repository, Operation operation)
             throws StatusException, InterruptedException {
         if (RepositoryDamage.of(operation.state(), name).isPresent()) {
@@ -177,6 +193,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         }
         var snapshots = repository.snapshots(operation);
         var expired = Retention.expired(operation.state(), name, snapshots, Instant.now());
+        warnAboutFutureDates(name, snapshots, operation);
         operation.reportStep("Deleting " + expired.size() + " of " + snapshots.size() + " snapshots from " + name);
         if (!expired.isEmpty()) {
             repository.use(

@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 
 /** Streams a dump from a repository to a client. */
 final class DumpExport extends OutputStream {
@@ -26,7 +28,9 @@ final class DumpExport extends OutputStream {
 
     static void run(BackupSelector selector, BackupAccess access, AbortCheck guard, Outbox<VolumeArchivePart> client)
             throws StatusException, InterruptedException {
-        var dumps = SnapshotSelection.read(selector, access, guard).requireUnambiguous().ofTarget().stream()
+        SnapshotSelection selection =
+                SnapshotSelection.read(selector, access, guard).requireUnambiguous();
+        var dumps = selection.ofTarget().stream()
                 .filter(snapshot -> snapshot.kind() == Kind.DUMP)
                 .toList();
         var services = dumps.stream()
@@ -43,6 +47,10 @@ final class DumpExport extends OutputStream {
         access.requireSnapshotAccess(dump);
         OpenRepository.of(access.state(), dump.repository()).use(guard, restic -> {
             var export = new DumpExport(client);
+            Optional<String> warning = selection.dateWarning(List.of(dump));
+            if (warning.isPresent()) {
+                export.send(VolumeArchivePart.newBuilder().setStep("warning: " + warning.get()));
+            }
             export.send(VolumeArchivePart.newBuilder()
                     .setStep("Exporting backup " + dump.backupId() + " of "
                             + dump.time().truncatedTo(ChronoUnit.SECONDS)));

@@ -100,13 +100,12 @@ final class OpenRepository {
         return new Passphrase(secrets.getPassphrase());
     }
 
-    /** The snapshots that stackctl took and that have all these tags, oldest first. */
+    /** The snapshots that stackctl took and that have all these tags. */
     List<BackupSnapshot> snapshots(AbortCheck guard, String... tags) throws StatusException, InterruptedException {
         var required =
                 Stream.concat(Stream.of(BackupSnapshot.MARKER), Stream.of(tags)).toList();
         return run(guard, () -> new Restic(access()).snapshots(required)).stream()
                 .flatMap(snapshot -> BackupSnapshot.read(name, snapshot.id(), snapshot.tags()).stream())
-                .sorted(BackupSnapshot.OLDEST_FIRST)
                 .toList();
     }
 

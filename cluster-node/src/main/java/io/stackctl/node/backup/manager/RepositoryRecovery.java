@@ -8,6 +8,7 @@ import io.stackctl.backup.RecoveryPlan;
 import io.stackctl.backup.RestoreRefusal;
 import io.stackctl.backup.RestoreText;
 import io.stackctl.backup.SnapshotChoice;
+import io.stackctl.backup.SnapshotDates;
 import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.Change;
@@ -101,6 +102,10 @@ public final class RepositoryRecovery implements AutoCloseable {
         ClusterArchive.incompleteImages(state, layers())
                 .forEach(name -> warnings.add("the backup lacks a layer of image " + name + "; push it again"));
         var planned = state.with(plan.changes());
+        List<BackupSnapshot> chosen = PlannedRestore.all(planned).stream()
+                .flatMap(restore -> restore.snapshotIn(volumes.snapshots()).stream())
+                .toList();
+        volumes.dateWarning(chosen).ifPresent(warnings::add);
         for (var restore : PlannedRestore.all(planned)) {
             restore.snapshotIn(volumes.snapshots())
                     .ifPresent(snapshot -> sources.add(
@@ -118,6 +123,8 @@ public final class RepositoryRecovery implements AutoCloseable {
         }
         try {
             var chosen = SnapshotChoice.forRecovery(states, all);
+            SnapshotChoice.requireComparableLines(chosen, states, all, Instant.now());
+            SnapshotDates.warning(List.of(chosen), all, Instant.now()).ifPresent(warnings::add);
             if (!options.getReadOnly()) {
                 SnapshotChoice.requireEstablishedLine(chosen, states, all);
             }

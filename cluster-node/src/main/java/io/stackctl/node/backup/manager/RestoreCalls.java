@@ -26,6 +26,7 @@ import io.stackctl.wire.proto.CancelRestoreRequest;
 import io.stackctl.wire.proto.RestoreBackupRequest;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,9 +69,9 @@ record RestoreCalls(
         RestorePlanner.Options options = options(request);
         Optional<RestoreTicket> shown =
                 request.hasPlan() ? Optional.of(RestoreTicket.read(request.getPlan())) : Optional.empty();
-        List<BackupSnapshot> snapshots = SnapshotSelection.read(request.getBackup(), access(), operation)
-                .requireUnambiguous()
-                .snapshots();
+        SnapshotSelection selection =
+                SnapshotSelection.read(request.getBackup(), access(), operation).requireUnambiguous();
+        List<BackupSnapshot> snapshots = selection.snapshots();
         ClusterState state = operation.state();
         RestorePlanner.Plan plan = plan(
                 state, shown.map(earlier -> earlier.withoutNewer(snapshots)).orElse(snapshots), options);
@@ -82,7 +83,13 @@ record RestoreCalls(
         }
         var restore = new RestoreRunner(nodes, reservations, completed, operation, plan.restores());
         restore.check(state, snapshots);
-        for (String warning : plan.warnings()) {
+        List<String> warnings = new ArrayList<>(plan.warnings());
+        selection
+                .dateWarning(plan.restores().stream()
+                        .flatMap(planned -> planned.snapshotIn(snapshots).stream())
+                        .toList())
+                .ifPresent(warnings::add);
+        for (String warning : warnings) {
             operation.warn(warning);
         }
         for (PlannedRestore planned : plan.restores()) {

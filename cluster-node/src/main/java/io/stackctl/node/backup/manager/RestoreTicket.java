@@ -76,7 +76,8 @@ record RestoreTicket(RestorePlanMessage plan) {
     }
 
     private static boolean replaces(BackupSnapshot snapshot, BackupSnapshot other) {
-        return snapshot.time().isAfter(other.time()) && !Collections.disjoint(snapshot.subjects(), other.subjects());
+        return BackupSnapshot.OLDEST_FIRST.compare(snapshot, other) > 0
+                && !Collections.disjoint(snapshot.subjects(), other.subjects());
     }
 
     List<PlannedRestore> unfinished(ClusterState state) {

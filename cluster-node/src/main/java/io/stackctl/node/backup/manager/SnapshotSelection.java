@@ -5,6 +5,7 @@ import io.grpc.StatusException;
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.backup.RestoreRefusal;
 import io.stackctl.backup.SnapshotChoice;
+import io.stackctl.backup.SnapshotDates;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.volume.manager.AbortCheck;
@@ -16,15 +17,21 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The snapshots that match a selector and that the caller may see, oldest first.
  *
  * @param snapshots the matching snapshots, not yet filtered by the selector's target
+ * @param visible all snapshots that the caller may see, in no order
  * @param failures why repositories could not be read
  */
 record SnapshotSelection(
-        ClusterState state, BackupSelector selector, List<BackupSnapshot> snapshots, List<String> failures) {
+        ClusterState state,
+        BackupSelector selector,
+        List<BackupSnapshot> snapshots,
+        List<BackupSnapshot> visible,
+        List<String> failures) {
     static SnapshotSelection read(BackupSelector selector, BackupAccess access, AbortCheck guard)
             throws StatusException, InterruptedException {
         var names = OpenRepository.names(access.state(), selector.getRepository());
@@ -41,11 +48,8 @@ record SnapshotSelection(
         if (failures.size() == names.size()) {
             throw Refusals.refused(String.join("; ", failures));
         }
-        return new SnapshotSelection(
-                access.state(),
-                selector,
-                filter(selector, found).stream().filter(access::canSee).toList(),
-                failures);
+        List<BackupSnapshot> visible = found.stream().filter(access::canSee).toList();
+        return new SnapshotSelection(access.state(), selector, filter(selector, visible), visible, failures);
     }
 
     static List<BackupSnapshot> filter(BackupSelector selector, List<BackupSnapshot> snapshots) throws StatusException {
@@ -53,23 +57,23 @@ record SnapshotSelection(
             var at = selector.hasAt() ? BackupCodec.time(selector.getAt()) : Instant.MAX;
             // Listings show whole seconds, so compare in whole seconds if the given time has no fraction. A time copied
             // from a listing then selects that backup.
-            return snapshots.stream()
-                    .filter(snapshot -> !snapshot.time()
-                                    .truncatedTo(
-                                            at.equals(at.truncatedTo(ChronoUnit.SECONDS))
-                                                    ? ChronoUnit.SECONDS
-                                                    : ChronoUnit.NANOS)
-                                    .isAfter(at)
-                            && (selector.getId().isEmpty()
-                                    || snapshot.backupId().equals(selector.getId())
-                                    || (selector.getId().length()
-                                                    >= snapshot.shortId().length()
-                                            && snapshot.id().startsWith(selector.getId())))
-                            && snapshot.origin().startsWith(selector.getCluster())
-                            && List.of("", snapshot.hostname(), snapshot.nodeId())
-                                    .contains(selector.getNode()))
-                    .sorted(BackupSnapshot.OLDEST_FIRST)
-                    .toList();
+            ChronoUnit precision =
+                    at.equals(at.truncatedTo(ChronoUnit.SECONDS)) ? ChronoUnit.SECONDS : ChronoUnit.NANOS;
+            return SnapshotDates.oldestFirst(
+                    SnapshotDates.upTo(
+                                    snapshots,
+                                    time -> !time.truncatedTo(precision).isAfter(at))
+                            .stream()
+                            .filter(snapshot -> (selector.getId().isEmpty()
+                                            || snapshot.backupId().equals(selector.getId())
+                                            || (selector.getId().length()
+                                                            >= snapshot.shortId()
+                                                                    .length()
+                                                    && snapshot.id().startsWith(selector.getId())))
+                                    && snapshot.origin().startsWith(selector.getCluster())
+                                    && List.of("", snapshot.hostname(), snapshot.nodeId())
+                                            .contains(selector.getNode()))
+                            .toList());
         } catch (DecodeException invalid) {
             throw Status.INVALID_ARGUMENT.withDescription(invalid.getMessage()).asException();
         }
@@ -77,6 +81,11 @@ record SnapshotSelection(
 
     List<BackupSnapshot> ofTarget() {
         return SnapshotChoice.ofTarget(state, snapshots, selector.getTarget());
+    }
+
+    /** Says so if the dates of the chosen snapshots cannot be trusted. */
+    Optional<String> dateWarning(List<BackupSnapshot> chosen) {
+        return SnapshotDates.warning(chosen, visible, Instant.now());
     }
 
     /** Keeps the backups of one cluster. Fails if a repository was not read, or if it is unclear which cluster is meant. */
@@ -96,7 +105,14 @@ record SnapshotSelection(
         try {
             var chosen = SnapshotChoice.forCluster(state, candidates, explicit);
             return new SnapshotSelection(
-                    state, selector, snapshots.stream().filter(chosen).toList(), failures);
+                    state,
+                    selector,
+                    snapshots.stream()
+                            .filter(chosen)
+                            .sorted(BackupSnapshot.OLDEST_FIRST)
+                            .toList(),
+                    visible,
+                    failures);
         } catch (RestoreRefusal refusal) {
             throw Refusals.refused(String.valueOf(refusal.getMessage()));
         }

@@ -150,7 +150,7 @@ final class BackupRows {
                 .put("Schedule", status.schedule())
                 .put(
                         "LastGood",
-                        status.lastSuccess().map(at -> Cells.ago(at, now)).orElse("never"))
+                        status.lastSuccess().map(at -> Cells.backupAge(at, now)).orElse("never"))
                 .put("LastGoodAt", status.lastSuccess().map(BackupRows::time).orElse(""))
                 .put("Next", status.due().map(BackupRows::time).orElse(""))
                 .put(

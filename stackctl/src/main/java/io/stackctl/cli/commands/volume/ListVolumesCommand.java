@@ -48,7 +48,7 @@ public final class ListVolumesCommand implements Callable<Integer> {
             backups.lastSuccessByVolume()
                     .forEach((volume, last) -> ages.put(
                             volume,
-                            last.map(at -> Cells.ago(at, context.clock().instant()))
+                            last.map(at -> Cells.backupAge(at, context.clock().instant()))
                                     .orElse("never")));
             var rows = VolumeRows.of(
                     listed.volumes(),
