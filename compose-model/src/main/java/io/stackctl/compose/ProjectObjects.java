@@ -2,10 +2,13 @@ package io.stackctl.compose;
 
 import io.stackctl.diagnostic.Code;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -15,7 +18,8 @@ final class ProjectObjects {
     private ProjectObjects() {}
 
     static Yaml.Mapping apply(Yaml.Mapping file, Context context, Function<Span, Environment> environment) {
-        Yaml.Mapping mounted = withoutEmpty(withoutEmpty(file, "secrets", environment), "configs", environment);
+        Yaml.Mapping mounted = withoutEmpty(file, "secrets", ProjectLabels.OfTarget.EMPTY_SECRET, environment);
+        mounted = withoutEmpty(mounted, "configs", ProjectLabels.OfTarget.EMPTY_CONFIG, environment);
         Yaml.Mapping result = withoutUnused(withoutUnused(withoutUnused(mounted, "secrets"), "configs"), "volumes");
         return result.get("volumes").isEmpty()
                 ? result
@@ -28,7 +32,7 @@ final class ProjectObjects {
 
     /** Compose mounts nothing for an empty variable or empty inline content, although it mounts an empty file. */
     private static Yaml.Mapping withoutEmpty(
-            Yaml.Mapping file, String section, Function<Span, Environment> environment) {
+            Yaml.Mapping file, String section, ProjectLabels.OfTarget label, Function<Span, Environment> environment) {
         ValueReader objects = ValueReader.of(file).section(section);
         Set<String> empty = objects.entries().stream()
                 .map(Yaml.Entry::key)
@@ -37,17 +41,30 @@ final class ProjectObjects {
                         .isPresent())
                 .map(Yaml.Key::name)
                 .collect(Collectors.toSet());
-        return empty.isEmpty() ? file : Trees.mapServices(file, (_, service) -> withoutUses(service, section, empty));
+        return empty.isEmpty()
+                ? file
+                : Trees.mapServices(file, (_, service) -> withoutUses(service, section, label, empty));
     }
 
-    private static Yaml.Mapping withoutUses(Yaml.Mapping service, String section, Set<String> sources) {
-        List<Yaml> kept = ValueReader.of(service).items(section).stream()
-                .filter(use -> ValueReader.asMapping(use)
-                        .flatMap(mapping -> ValueReader.of(mapping).text("source"))
-                        .filter(sources::contains)
-                        .isEmpty())
-                .toList();
-        return Trees.withItems(service, section, kept);
+    /** Labels each omitted use, so that a plan can tell it from one that was deleted from the file. */
+    private static Yaml.Mapping withoutUses(
+            Yaml.Mapping service, String section, ProjectLabels.OfTarget label, Set<String> sources) {
+        Yaml.Mapping result = service;
+        var kept = new ArrayList<Yaml>();
+        for (Yaml use : ValueReader.of(service).items(section)) {
+            Optional<String> target = ValueReader.asMapping(use)
+                    .map(ValueReader::of)
+                    .flatMap(reader -> reader.text("source")
+                            .filter(sources::contains)
+                            .map(source -> reader.text("target").orElse(source)));
+            if (target.isEmpty()) {
+                kept.add(use);
+                continue;
+            }
+            List<String> path = List.of("deploy", "labels", label.key(target.get()));
+            result = Trees.put(result, path, Yaml.Scalar.text("true", use.span()));
+        }
+        return Trees.withItems(result, section, kept);
     }
 
     /** Removes the objects that no active service uses. Compose ignores them, so their files need not exist. */

@@ -24,7 +24,7 @@ final class ChangeWarnings {
     static List<String> of(PlanDraft draft, ClusterState after, List<ServiceSpec> requested) {
         var warnings = new ArrayList<>(SharedNames.warnings(draft));
         warnings.addAll(ServiceWarnings.missingRestartPolicies(draft));
-        warnings.addAll(ServiceWarnings.emptiedVariables(draft));
+        SettingLosses.of(draft).forEach(loss -> warnings.add(loss.message()));
         warnings.addAll(ServiceWarnings.restoredSecrets(draft));
         warnings.addAll(StandbyWarnings.of(draft, after));
         warnings.addAll(StandbyRemovals.warnings(draft.state(), draft.changes));

@@ -11,7 +11,6 @@ import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -84,42 +83,6 @@ final class ServiceWarnings {
             }
         }
         return warnings;
-    }
-
-    /**
-     * A variable that is not set where the file is read leaves {@code NAME=} or a bare {@code NAME}. An entry that is
-     * gone altogether was removed on purpose.
-     */
-    static List<String> emptiedVariables(PlanDraft draft) {
-        var warnings = new ArrayList<String>();
-        for (PlannedService service : draft.planned) {
-            if (service.isNew() || !service.changesVersion()) {
-                continue;
-            }
-            SortedSet<String> emptied = variables(service.spec(), false);
-            emptied.retainAll(variables(service.liveSpec().orElseThrow(), true));
-            if (!emptied.isEmpty()) {
-                warnings.add("service " + service.spec().name() + " loses the current value of "
-                        + VolumeWarnings.formatNames(emptied)
-                        + " in its environment; if that is not intended, set the missing variable and deploy again");
-            }
-        }
-        return warnings;
-    }
-
-    /** The names of the variables with a value, or of those without. The last entry of a name counts. */
-    private static SortedSet<String> variables(ServiceSpec spec, boolean withValue) {
-        var names = new TreeSet<String>();
-        for (String entry : spec.container().command().environment()) {
-            String[] parts = entry.split("=", 2);
-            boolean hasValue = parts.length == 2 && !parts[1].isEmpty();
-            if (hasValue == withValue) {
-                names.add(parts[0]);
-            } else {
-                names.remove(parts[0]);
-            }
-        }
-        return names;
     }
 
     static List<String> restoredSecrets(PlanDraft draft) {

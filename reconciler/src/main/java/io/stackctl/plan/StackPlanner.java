@@ -72,14 +72,21 @@ public final class StackPlanner {
             return new Planned.Refused(draft.refusals);
         }
         var plan = buildPlan(draft, draft.state().with(draft.changes), applies);
-        return draft.refusals.isEmpty() ? checkReviewed(plan, draft.options()) : new Planned.Refused(draft.refusals);
+        return draft.refusals.isEmpty() ? checkReviewed(plan, draft) : new Planned.Refused(draft.refusals);
     }
 
-    private static Planned checkReviewed(StackPlan plan, DeployOptions options) {
-        var reviewed = options.reviewed();
-        return reviewed.isEmpty() || reviewed.get().equals(plan.id())
+    private static Planned checkReviewed(StackPlan plan, PlanDraft draft) {
+        var reviewed = draft.options().reviewed();
+        return reviewed.isEmpty() || matches(reviewed.get(), plan, draft)
                 ? new Planned.Accepted(plan)
                 : new Planned.Refused(List.of(new Refusal.StalePlan(plan.stack(), reviewed.get(), plan.id())));
+    }
+
+    private static boolean matches(String reviewed, StackPlan plan, PlanDraft draft) {
+        if (reviewed.equals(DeployOptions.ANY_LOSSLESS_PLAN)) {
+            return plan.dataLoss().isEmpty() && SettingLosses.of(draft).isEmpty();
+        }
+        return reviewed.equals(plan.id());
     }
 
     private static StackPlan buildPlan(PlanDraft draft, ClusterState after, boolean applies) {

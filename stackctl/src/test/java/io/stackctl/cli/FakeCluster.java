@@ -90,6 +90,9 @@ public final class FakeCluster implements AutoCloseable {
     /** Errors that Deploy calls return, in order, before one succeeds. */
     public final List<Status> deployFailures = new CopyOnWriteArrayList<>();
 
+    /** The plan IDs for which a deploy is refused. */
+    final List<String> stalePlans = new CopyOnWriteArrayList<>();
+
     volatile Optional<Status> planFailure = Optional.empty();
 
     /** Errors that UpdateNode calls return, in order, before one succeeds. */
@@ -261,6 +264,14 @@ public final class FakeCluster implements AutoCloseable {
             tokens.add(request.getLockToken());
             if (!deployFailures.isEmpty()) {
                 to.onError(deployFailures.removeFirst().asException());
+            } else if (stalePlans.contains(request.getPlanId())) {
+                var trailers = new Metadata();
+                trailers.put(
+                        ProblemTrailer.KEY,
+                        Problem.newBuilder()
+                                .setKind(ProblemKind.PROBLEM_KIND_STALE_PLAN)
+                                .build());
+                to.onError(Status.ABORTED.withDescription("the plan is stale").asException(trailers));
             } else if (!unplaceable.isEmpty()) {
                 var trailers = new Metadata();
                 trailers.put(

@@ -36,7 +36,7 @@ class ProjectStandbyTest {
         }
     }
 
-    private static Node upgraded(Node node) {
+    static Node upgraded(Node node) {
         var old = node.description();
         return node.with(
                 new Node.Description(

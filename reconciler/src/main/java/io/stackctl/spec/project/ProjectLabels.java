@@ -24,6 +24,10 @@ public final class ProjectLabels {
         LOCAL_OWNER(OF_CLIENT + "owner:"),
         /** Present if anybody may write to the source directory on the client. */
         WORLD_WRITABLE(OF_CLIENT + "world-writable:"),
+        /** Present if a secret is not mounted because its content is empty on the client. */
+        EMPTY_SECRET(OF_CLIENT + "empty-secret:"),
+        /** Like {@link #EMPTY_SECRET}, for a config. */
+        EMPTY_CONFIG(OF_CLIENT + "empty-config:"),
         /** The {@code UID:GID} that the compose file asks for. */
         OWNER(OF_FILE + "owner:"),
         EXECUTABLE(OF_FILE + "executable:"),

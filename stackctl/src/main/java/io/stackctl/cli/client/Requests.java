@@ -64,6 +64,21 @@ public final class Requests {
                     other);
         }
 
+        /** Returns a copy that the managers refuse unless it has this plan. */
+        public Deploy withPlan(String id) {
+            return withSettings(new DeploySettings(
+                    id,
+                    settings.onFailure(),
+                    settings.revisionsToKeep(),
+                    settings.canary(),
+                    settings.inheritsPorts(),
+                    settings.renewAnonymousVolumes(),
+                    settings.timeout(),
+                    settings.strictImages(),
+                    settings.skippedServices(),
+                    settings.statedRollbackOrders()));
+        }
+
         public Deploy withMessage(String other) {
             return new Deploy(
                     stack,

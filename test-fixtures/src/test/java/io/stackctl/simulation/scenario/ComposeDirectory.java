@@ -24,7 +24,8 @@ import java.util.Map;
 /** A compose file and the directory that it refers to, which together make a deploy request. */
 record ComposeDirectory(Path directory, String text) implements Files {
     ComposeLoader.Loaded load(Reading reading) {
-        return ComposeLoader.load(List.of(STANDARD_INPUT), Environment.of(Map.of("A", "a", "B", "b")), this, reading);
+        return ComposeLoader.load(
+                List.of(STANDARD_INPUT), Environment.of(Map.of("A", "a", "B", "b", "EMPTY", "")), this, reading);
     }
 
     DeployRequest.Builder request(String stack, Reading reading) {
