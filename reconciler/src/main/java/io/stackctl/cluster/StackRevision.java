@@ -3,10 +3,8 @@ package io.stackctl.cluster;
 import io.stackctl.cluster.copy.StackRevisionCopy;
 import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.cluster.reason.RevisionOrigin;
-import io.stackctl.spec.Immutable;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -69,10 +67,15 @@ public record StackRevision(
     }
 
     public StackRevision {
-        services = Immutable.sorted((Map<String, SpecKey>) services);
+        services = RevisionServices.of(services);
         networks = List.copyOf(networks);
         secrets = List.copyOf(secrets);
         configs = List.copyOf(configs);
+    }
+
+    /** The spec that this revision names for the service. */
+    public Optional<SpecKey> specOf(ServiceId service) {
+        return RevisionServices.of(services).key(service);
     }
 
     /** Creates a revision without an explicit origin. */

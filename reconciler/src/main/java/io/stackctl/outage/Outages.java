@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -55,8 +56,12 @@ public final class Outages {
         List<Outage> outages = servers.stream()
                 .flatMap(old -> reader.outagesOf(old, extent).stream())
                 .toList();
+        var downNames = new TreeSet<String>();
+        outages.stream()
+                .filter(outage -> outage.kind() == Kind.DOWN)
+                .forEach(outage -> downNames.add(outage.service()));
         List<ServiceVersion> down = servers.stream()
-                .filter(old -> outages.contains(Outage.of(old.shortName(), Kind.DOWN, List.of())))
+                .filter(old -> downNames.contains(old.shortName()))
                 .toList();
         Map<String, Remedy> remedies = RemedyTrials.run(before, plan, history.lastState(), down, trialObserver);
         return new Downtime(

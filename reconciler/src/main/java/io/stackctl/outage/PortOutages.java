@@ -6,6 +6,8 @@ import io.stackctl.spec.PortSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Finds the published ports that a service keeps, but that lose requests although other tasks are serving. */
 final class PortOutages {
@@ -16,6 +18,7 @@ final class PortOutages {
         if (!stopsTasks && old.ports().equals(next.ports())) {
             return List.of();
         }
+        Set<Integer> leftTargets = stopsTasks ? leftTargets(old, next) : new TreeSet<>();
         var released = new ArrayList<String>();
         var switched = new ArrayList<String>();
         var moved = new ArrayList<String>();
@@ -31,7 +34,7 @@ final class PortOutages {
             if (port.proxyProtocol() != kept.get().proxyProtocol()) {
                 switched.add(address.text());
             }
-            if (stopsTasks && leavesTarget(old, next, port)) {
+            if (leftTargets.contains(port.target())) {
                 moved.add(port.target() + "/" + port.protocol().text());
             }
         }
@@ -50,9 +53,12 @@ final class PortOutages {
     }
 
     /** The targets are all that a file says about where its program listens. */
-    private static boolean leavesTarget(ServiceVersion old, ServiceVersion next, PortSpec port) {
-        return !old.spec().networks().isEmpty()
-                && !next.spec().keepsTasksOf(old.spec())
-                && next.ports().stream().noneMatch(other -> other.target() == port.target());
+    private static Set<Integer> leftTargets(ServiceVersion old, ServiceVersion next) {
+        var targets = new TreeSet<Integer>();
+        if (!old.spec().networks().isEmpty() && !next.spec().keepsTasksOf(old.spec())) {
+            old.ports().forEach(port -> targets.add(port.target()));
+            next.ports().forEach(port -> targets.remove(port.target()));
+        }
+        return targets;
     }
 }

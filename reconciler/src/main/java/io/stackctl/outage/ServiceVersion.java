@@ -9,12 +9,21 @@ import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** A service with the addresses that it has in one state. {@code ports} includes the numbers that the cluster assigned. */
-record ServiceVersion(ServiceId id, ServiceSpec spec, List<PortSpec> ports) {
+record ServiceVersion(
+        ServiceId id, ServiceSpec spec, List<PortSpec> ports, Map<Integer, List<PortSpec>> portsByNumber) {
     static ServiceVersion of(ClusterState state, Service service) {
-        return new ServiceVersion(service.id(), state.spec(service), service.ports());
+        var byNumber = new TreeMap<Integer, List<PortSpec>>();
+        for (PortSpec port : service.ports()) {
+            port.published()
+                    .ifPresent(number -> byNumber.computeIfAbsent(number, _ -> new ArrayList<>())
+                            .add(port));
+        }
+        return new ServiceVersion(service.id(), state.spec(service), service.ports(), byNumber);
     }
 
     String shortName() {
@@ -50,7 +59,7 @@ record ServiceVersion(ServiceId id, ServiceSpec spec, List<PortSpec> ports) {
     /** The port of this version that accepts all clients of another version's port. */
     Optional<PortSpec> counterpart(Address.Port address) {
         PortSpec other = address.port();
-        for (PortSpec port : ports) {
+        for (PortSpec port : other.published().map(portsByNumber::get).orElse(List.of())) {
             if (port.overlaps(other)
                     && (port.hostAddress().isEmpty() || port.hostAddress().equals(other.hostAddress()))) {
                 return Optional.of(port);

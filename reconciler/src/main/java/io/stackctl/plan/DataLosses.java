@@ -10,17 +10,22 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Mode;
-import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeReasons;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the stored data that a plan detaches or hides, by comparing what each mount contains before and after. */
 final class DataLosses {
@@ -49,19 +54,22 @@ final class DataLosses {
         }
     }
 
+    private record NewService(ServiceSpec spec, MountTable mounts) {}
+
     private final ClusterState state;
     private final List<PlannedService> planned;
-    private final List<ServiceSpec> newServices;
+    private final Map<String, List<NewService>> newServicesByVolume = new TreeMap<>();
+    private final Set<String> pathsOfNewServices = new TreeSet<>();
     private final String rollbackCommand;
     private final List<DataLoss> losses = new ArrayList<>();
+
+    // These are computed on demand, because most plans lose nothing.
+    private @Nullable Set<String> plannedVolumes;
+    private @Nullable Set<String> volumesOfStoredSpecs;
 
     private DataLosses(ClusterState state, List<PlannedService> planned, String rollbackCommand) {
         this.state = state;
         this.planned = planned;
-        this.newServices = planned.stream()
-                .filter(PlannedService::isNew)
-                .map(PlannedService::spec)
-                .toList();
         this.rollbackCommand = rollbackCommand;
     }
 
@@ -86,44 +94,63 @@ final class DataLosses {
         List<Service> pruned = new ArrayList<>();
         for (PlanStep step : draft.steps) {
             if (step instanceof PlanStep.Remove && step.subject().kind() == ObjectKind.SERVICE) {
-                Owners.service(draft.state(), step.subject().name()).ifPresent(pruned::add);
+                draft.liveService(step.subject().name()).ifPresent(pruned::add);
             }
         }
         return pruned;
     }
 
     private void checkStack(String stack, List<Service> pruned) {
-        List<LocalVolume> usedByStack = newServices.isEmpty() ? List.of() : volumesUsedByStack(stack);
-        List<MountContent> prunedData = new ArrayList<>();
-        pruned.forEach(service -> prunedData.addAll(MountContent.of(state.spec(service))));
+        Map<String, List<LocalVolume>> usedByService =
+                planned.stream().noneMatch(PlannedService::isNew) ? new TreeMap<>() : volumesOfFirstReplicas(stack);
+        Set<String> prunedVolumes = volumesOf(pruned.stream().map(state::spec));
         for (PlannedService service : planned) {
             if (!service.isNew()) {
                 checkChanged(service.before().orElseThrow(), service.spec());
                 continue;
             }
+            var mounts = new MountTable(service.spec());
+            addNewService(new NewService(service.spec(), mounts));
             // A renamed service inherits the data of the pruned service, not of an earlier service with its new name.
-            boolean renamed = prunedData.stream().anyMatch(data -> mounts(service.spec(), data.volume()));
+            boolean renamed = mounts.volumes().stream().anyMatch(prunedVolumes::contains);
             if (!renamed) {
-                checkCreated(service.spec(), usedByStack);
+                checkCreated(
+                        service.spec().name(),
+                        mounts,
+                        usedByService.getOrDefault(service.spec().name(), List.of()));
             }
         }
         pruned.forEach(this::checkRemoved);
         losses.addAll(WritableUploadLosses.of(state, planned));
     }
 
+    private void addNewService(NewService service) {
+        service.mounts()
+                .volumes()
+                .forEach(volume -> newServicesByVolume
+                        .computeIfAbsent(volume, _ -> new ArrayList<>())
+                        .add(service));
+        service.spec()
+                .container()
+                .mounts()
+                .forEach(mount -> pathsOfNewServices.add(MountContent.normalize(mount.target())));
+    }
+
     /**
-     * Returns the volumes that the stack's services have used. Volumes that another stack owns are excluded, because
+     * Returns the volumes that each service's first replica has used. Volumes that another stack owns are excluded, because
      * full service names are ambiguous: service c of stack a_b and service b_c of stack a are both a_b_c.
      */
-    private List<LocalVolume> volumesUsedByStack(String stack) {
-        String prefix = stack + "_";
-        List<LocalVolume> used = new ArrayList<>();
+    private Map<String, List<LocalVolume>> volumesOfFirstReplicas(String stack) {
+        var used = new TreeMap<String, List<LocalVolume>>();
         for (LocalVolume volume : state.volumes()) {
             String owner = volume.owner().orElse("");
             boolean ownedByAnotherStack = !owner.isEmpty() && !owner.equals(stack);
-            if (!ownedByAnotherStack
-                    && volume.claims().keys().anyMatch(claim -> claim.service().startsWith(prefix))) {
-                used.add(volume);
+            if (!ownedByAnotherStack) {
+                volume.claims()
+                        .keys()
+                        .filter(claim -> claim.slot() == 1 && claim.service().startsWith(stack + "_"))
+                        .forEach(claim -> used.computeIfAbsent(claim.service(), _ -> new ArrayList<>())
+                                .add(volume));
             }
         }
         return used;
@@ -138,7 +165,9 @@ final class DataLosses {
         ServiceSpec wanted = AnonymousVolumes.withNamedVolumes(planned);
         for (ServiceSpec running : specsInUse(live)) {
             if (!running.container().equals(wanted.container())) {
-                MountContent.of(running).forEach(data -> compare(live, running, data, wanted));
+                var before = new MountTable(running);
+                MountTable after = mountsAfter(running, wanted);
+                before.contents().forEach(data -> compare(live, before, data, after));
             }
         }
     }
@@ -160,51 +189,27 @@ final class DataLosses {
                 .toList();
     }
 
-    private void compare(Service live, ServiceSpec running, MountContent data, ServiceSpec wanted) {
-        // Ignore a change of the replica count: scaling down retains the removed replicas' volumes for a later
-        // scale-up.
+    /** Ignores a change of the replica count: scaling down retains the removed replicas' volumes for a later scale-up. */
+    private static MountTable mountsAfter(ServiceSpec running, ServiceSpec wanted) {
         boolean bothReplicated = running.mode() instanceof Mode.Replicated && wanted.mode() instanceof Mode.Replicated;
-        List<MountContent> after = MountContent.of(bothReplicated ? wanted.withMode(running.mode()) : wanted);
-        if (!staysAtItsPath(data, after) && !becomesDisposable(data, wanted)) {
+        return new MountTable(bothReplicated ? wanted.withMode(running.mode()) : wanted);
+    }
+
+    private void compare(Service live, MountTable before, MountContent data, MountTable after) {
+        if (!after.keepsAtItsPath(data) && !after.hasAsDisposable(data)) {
             explainDetached(data, after).ifPresent(detached -> addIfUsed(live, detached));
             return;
         }
-        for (MountSpec mount : wanted.container().mounts()) {
-            String path = MountContent.normalize(mount.target());
-            if (path.equals(data.target()) || !isVisible(data, path, running)) {
-                continue;
-            }
-            boolean showsSameDirectory = mountedAt(path, after).stream().anyMatch(other -> data.sameAt(path, other));
-            if (!showsSameDirectory) {
+        for (String path : after.pathsInside(data)) {
+            if (!before.hides(data, path) && !after.shows(data, path)) {
                 addIfUsed(live, Unreachable.hidden(data, path));
             }
         }
     }
 
-    private static boolean staysAtItsPath(MountContent data, List<MountContent> after) {
-        return after.stream().anyMatch(other -> data.sameAt(data.target(), other));
-    }
-
-    private static boolean becomesDisposable(MountContent data, ServiceSpec wanted) {
-        return VolumeWarnings.namedVolumes(wanted)
-                .anyMatch(volume -> volume.disposable()
-                        && volume.name().equals(Optional.of(data.volume()))
-                        && MountContent.normalize(volume.target()).equals(data.target()));
-    }
-
-    /** Whether the spec's containers see the data at the path, and not another mount. */
-    private static boolean isVisible(MountContent data, String path, ServiceSpec spec) {
-        return data.covers(path)
-                && spec.container().mounts().stream()
-                        .map(MountSpec::target)
-                        .map(MountContent::normalize)
-                        .noneMatch(target ->
-                                target.length() > data.target().length() && (path + "/").startsWith(target + "/"));
-    }
-
     /** Returns empty if the service only stops reading a volume that the stack still mounts. */
-    private Optional<Unreachable> explainDetached(MountContent data, List<MountContent> after) {
-        Optional<MountContent> remounted = firstMountOf(data.volume(), after);
+    private Optional<Unreachable> explainDetached(MountContent data, MountTable after) {
+        Optional<MountContent> remounted = after.firstMountOf(data.volume());
         if (remounted.isPresent()) {
             String newPath = remounted.get().target();
             String cause = newPath.equals(data.target())
@@ -212,7 +217,7 @@ final class DataLosses {
                     : "volume " + data.volume() + " moves to " + newPath;
             return Optional.of(Unreachable.detached(data, cause));
         }
-        List<MountContent> replacements = mountedAt(data.target(), after);
+        List<MountContent> replacements = after.at(data.target());
         if (replacements.size() == 1) {
             return Optional.of(Unreachable.replaced(data, replacements.getFirst()));
         }
@@ -229,14 +234,18 @@ final class DataLosses {
     private void checkRemoved(Service live) {
         losses.addAll(DiscardedVolumes.ofRemovedService(state, live));
         for (ServiceSpec running : specsInUse(live)) {
-            for (MountContent data : MountContent.of(running)) {
+            var before = new MountTable(running);
+            var afterBySuccessor = new TreeMap<String, MountTable>();
+            for (MountContent data : before.contents()) {
                 Optional<ServiceSpec> successor = successorFor(data);
                 if (successor.isPresent()) {
-                    compare(live, running, data, AnonymousVolumes.withNamedVolumes(successor.get()));
+                    MountTable after = afterBySuccessor.computeIfAbsent(
+                            successor.get().name(),
+                            _ -> mountsAfter(running, AnonymousVolumes.withNamedVolumes(successor.get())));
+                    compare(live, before, data, after);
                     continue;
                 }
-                boolean newServiceUsesPath = newServices.stream().anyMatch(spec -> hasMountAt(spec, data.target()));
-                if (newServiceUsesPath || !stillMounted(data.volume())) {
+                if (pathsOfNewServices.contains(data.target()) || !stillMounted(data.volume())) {
                     String cause = "the service is removed, and no new service mounts volume " + data.volume();
                     addIfUsed(live, Unreachable.detached(data, cause));
                 }
@@ -246,36 +255,27 @@ final class DataLosses {
 
     /** A new service that mounts the data's volume, preferably at the same path. */
     private Optional<ServiceSpec> successorFor(MountContent data) {
-        return newServices.stream()
-                .filter(spec -> mounts(spec, data.volume()))
-                .max(Comparator.comparing(spec -> staysAtItsPath(data, MountContent.of(spec))));
-    }
-
-    private static boolean hasMountAt(ServiceSpec spec, String path) {
-        return spec.container().mounts().stream()
-                .anyMatch(mount -> MountContent.normalize(mount.target()).equals(path));
+        return newServicesByVolume.getOrDefault(data.volume(), List.of()).stream()
+                .max(Comparator.comparing(service -> service.mounts().keepsAtItsPath(data)))
+                .map(NewService::spec);
     }
 
     /**
      * Checks a new service against the volumes of an earlier service of the same name. After {@code stackctl rm}, only
      * the claims in the volume records show which volumes that service used.
      */
-    private void checkCreated(ServiceSpec spec, List<LocalVolume> usedByStack) {
-        var firstReplica = new LocalVolume.Claim(spec.name(), 1);
-        List<LocalVolume> usedBefore = usedByStack.stream()
-                .filter(volume -> volume.claims().contains(firstReplica))
-                .toList();
-        List<MountContent> mounted = MountContent.of(spec);
+    private void checkCreated(String service, MountTable mounts, List<LocalVolume> usedBefore) {
+        var usedNames = new TreeSet<String>();
+        usedBefore.forEach(volume -> usedNames.add(volume.name()));
         for (LocalVolume volume : usedBefore) {
-            Optional<MountContent> data = firstMountOf(volume.name(), mounted);
+            Optional<MountContent> data = mounts.firstMountOf(volume.name());
             if (data.isEmpty()) {
-                add(spec.name(), leftByEarlierService(volume.name()), volume.nodes());
+                add(service, leftByEarlierService(volume.name()), volume.nodes());
                 continue;
             }
-            for (MountContent inner : mounted) {
-                String path = inner.target();
-                if (data.get().covers(path) && areAllNew(mountedAt(path, mounted), usedBefore)) {
-                    add(spec.name(), Unreachable.hidden(data.get(), path), volume.nodes());
+            for (String path : mounts.pathsInside(data.get())) {
+                if (areNewVolumes(mounts.at(path), usedNames)) {
+                    add(service, Unreachable.hidden(data.get(), path), volume.nodes());
                 }
             }
         }
@@ -289,26 +289,28 @@ final class DataLosses {
                 "an earlier service of this name used volume " + volume + ", which is not mounted now");
     }
 
-    private static boolean areAllNew(List<MountContent> mounts, List<LocalVolume> usedBefore) {
-        return usedBefore.stream()
-                .allMatch(volume -> firstMountOf(volume.name(), mounts).isEmpty());
-    }
-
-    /** One path may have a separate volume per replica. */
-    private static List<MountContent> mountedAt(String path, List<MountContent> mounts) {
-        return mounts.stream().filter(mount -> mount.target().equals(path)).toList();
-    }
-
-    private static Optional<MountContent> firstMountOf(String volume, List<MountContent> mounts) {
-        return mounts.stream().filter(mount -> mount.volume().equals(volume)).findFirst();
+    private static boolean areNewVolumes(List<MountContent> mounts, Set<String> usedBefore) {
+        return !mounts.isEmpty() && mounts.stream().map(MountContent::volume).noneMatch(usedBefore::contains);
     }
 
     private boolean stillMounted(String volume) {
-        return planned.stream().anyMatch(service -> mounts(service.spec(), volume));
+        if (plannedVolumes == null) {
+            plannedVolumes = volumesOf(planned.stream().map(PlannedService::spec));
+        }
+        return plannedVolumes.contains(volume);
     }
 
-    private static boolean mounts(ServiceSpec spec, String volume) {
-        return MountContent.of(spec).stream().anyMatch(data -> data.volume().equals(volume));
+    private boolean isInStoredSpec(String volume) {
+        if (volumesOfStoredSpecs == null) {
+            volumesOfStoredSpecs = volumesOf(state.specs().values());
+        }
+        return volumesOfStoredSpecs.contains(volume);
+    }
+
+    private static Set<String> volumesOf(Stream<ServiceSpec> specs) {
+        return specs.flatMap(spec -> MountContent.of(spec).stream())
+                .map(MountContent::volume)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Records a data loss, unless no task has used the volume yet. */
@@ -370,7 +372,7 @@ final class DataLosses {
                 .get(volume)
                 .filter(known -> !known.copies().isEmpty())
                 .isPresent();
-        return !hasCopies && state.specs().values().noneMatch(spec -> mounts(spec, volume));
+        return !hasCopies && !isInStoredSpec(volume);
     }
 
     private static boolean isExportable(MountContent data) {

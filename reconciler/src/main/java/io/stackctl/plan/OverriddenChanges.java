@@ -8,6 +8,7 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** Names the manual changes that a deploy or a rollback of a stack undoes. It names fields, and never their values. */
 final class OverriddenChanges {
@@ -49,9 +50,9 @@ final class OverriddenChanges {
             // A service that failed may have returned to the earlier revision on its own.
             stack.settledBefore()
                     .flatMap(earlier -> pathsChangedSince(state, earlier, planned))
-                    .ifPresent(paths::retainAll);
+                    .ifPresent(earlier -> paths.retainAll(new TreeSet<>(earlier)));
         }
-        paths.retainAll(changedPaths(running, planned.spec()));
+        paths.retainAll(new TreeSet<>(changedPaths(running, planned.spec())));
         return paths.isEmpty()
                 ? Optional.empty()
                 : Optional.of("this overrides the manual changes to service " + running.name() + ": "

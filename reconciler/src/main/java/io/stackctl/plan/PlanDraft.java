@@ -13,13 +13,16 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A plan under construction, to which the parts of the planner add their results. An instance is used for one plan. */
 final class PlanDraft {
@@ -33,6 +36,10 @@ final class PlanDraft {
     private final Optional<StackId> owner;
     private final SkippedServices skipped;
     private final TreeMap<ServiceId, SpecVersion> highestVersions = new TreeMap<>();
+
+    // These are computed on demand, because a plan for one service may not need them.
+    private @Nullable Map<String, Service> liveServices;
+    private @Nullable Map<String, MountSpec.Volume> liveVolumes;
 
     final List<PlanStep> steps = new ArrayList<>();
     final List<Change> changes = new ArrayList<>();
@@ -93,6 +100,26 @@ final class PlanDraft {
     /** The current state, without the plan's changes. */
     ClusterState state() {
         return state;
+    }
+
+    /** Like {@link Owners#service} in the current state, without a search for each name. */
+    Optional<Service> liveService(String name) {
+        if (liveServices == null) {
+            var byName = new TreeMap<String, Service>();
+            Owners.services(state).forEach(service -> byName.putIfAbsent(service.name(), service));
+            liveServices = byName;
+        }
+        return Optional.ofNullable(liveServices.get(name));
+    }
+
+    /** How the stack's services currently declare their data volumes, by name. */
+    Map<String, MountSpec.Volume> liveVolumes() {
+        if (liveVolumes == null) {
+            liveVolumes = VolumeDrivers.declarations(
+                    state,
+                    Owners.services(state).filter(service -> service.stack().isPresent() && owns(service.stack())));
+        }
+        return liveVolumes;
     }
 
     StackSpec spec() {

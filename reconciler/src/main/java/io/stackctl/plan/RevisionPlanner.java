@@ -17,6 +17,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
@@ -76,9 +77,13 @@ final class RevisionPlanner {
     private ServiceSpec keepDrivers(ServiceSpec wanted) {
         requestedSpecs.add(wanted);
         var spec = VolumeDrivers.keepExisting(draft, wanted);
-        VolumeDrivers.dataVolumes(wanted)
-                .filter(volume -> !spec.container().mounts().contains(volume))
-                .forEach(volume -> keptVolumes.add(volume.name().orElseThrow()));
+        List<MountSpec> requested = wanted.container().mounts();
+        for (int index = 0; index < requested.size(); index++) {
+            if (requested.get(index) instanceof MountSpec.Volume volume
+                    && !volume.equals(spec.container().mounts().get(index))) {
+                keptVolumes.add(volume.name().orElseThrow());
+            }
+        }
         return spec;
     }
 
@@ -148,7 +153,7 @@ final class RevisionPlanner {
         return state.services()
                 .get(key.service())
                 .filter(service -> !service.removing())
-                .or(() -> Owners.service(state, spec.name()))
+                .or(() -> draft.liveService(spec.name()))
                 .filter(service -> draft.owns(service.stack()) && !service.preDeploy())
                 .filter(service ->
                         state.spec(service).mode().getClass().equals(spec.mode().getClass()));

@@ -1,7 +1,6 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.Limits;
-import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.history.AcceptedRevisions;
@@ -66,7 +65,7 @@ final class Revisions {
     }
 
     private static boolean dropsServiceOf(StackRevision earlier, StackRevision later) {
-        var remaining = later.services().values().stream().map(SpecKey::service).toList();
-        return earlier.services().values().stream().anyMatch(key -> !remaining.contains(key.service()));
+        return earlier.services().values().stream()
+                .anyMatch(key -> later.specOf(key.service()).isEmpty());
     }
 }

@@ -11,6 +11,8 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLabels;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Plans the services of a stack: which are created, updated or left unchanged. */
 final class ServicePlanner {
@@ -26,17 +28,18 @@ final class ServicePlanner {
 
     void plan() {
         draft.spec().services().forEach(this::plan);
+        var wantedNames = new TreeSet<String>();
+        draft.spec().services().forEach(wanted -> wantedNames.add(wanted.name()));
         Owners.services(draft.state(), draft.stackId())
                 .filter(service -> !service.preDeploy())
-                .filter(service -> draft.spec().services().stream()
-                        .noneMatch(wanted -> wanted.name().equals(service.name())))
+                .filter(service -> !wantedNames.contains(service.name()))
                 .forEach(this::keepOrPrune);
     }
 
     private void plan(ServiceSpec fromFile) {
         var wanted = references.resolved(fromFile);
         // A deploy removes the stack's old pre-deploy jobs, which frees their names.
-        var live = Owners.service(draft.state(), wanted.name())
+        var live = draft.liveService(wanted.name())
                 .filter(service -> !(service.preDeploy() && draft.owns(service.stack())));
         if (live.isEmpty()) {
             create(wanted);
@@ -143,19 +146,31 @@ final class ServicePlanner {
      * Returns the ports of the new spec. A target port keeps the published port that was dynamically assigned to it.
      */
     static List<PortSpec> ports(Service live, ServiceSpec running, ServiceSpec wanted) {
-        var assigned = new ArrayList<>(live.ports());
-        assigned.removeIf(port -> port.published().isEmpty() || running.ports().contains(port));
-        return wanted.ports().stream().map(port -> withNumber(port, assigned)).toList();
+        var declared = new TreeMap<Integer, List<PortSpec>>();
+        for (PortSpec port : running.ports()) {
+            port.published()
+                    .ifPresent(number -> declared.computeIfAbsent(number, _ -> new ArrayList<>())
+                            .add(port));
+        }
+        var assigned = new TreeMap<Integer, List<PortSpec>>();
+        for (PortSpec port : live.ports()) {
+            if (port.published().isPresent()
+                    && !declared.getOrDefault(port.published().get(), List.of()).contains(port)) {
+                assigned.computeIfAbsent(port.target(), _ -> new ArrayList<>()).add(port);
+            }
+        }
+        return wanted.ports().stream()
+                .map(port -> withNumber(port, assigned.getOrDefault(port.target(), List.of())))
+                .toList();
     }
 
+    /** Takes the number out of {@code assigned}, which has the unused ones of the port's target. */
     private static PortSpec withNumber(PortSpec wanted, List<PortSpec> assigned) {
         if (wanted.published().isPresent()) {
             return wanted;
         }
         for (var port : assigned) {
-            if (port.target() == wanted.target()
-                    && port.protocol() == wanted.protocol()
-                    && port.mode() == wanted.mode()) {
+            if (port.protocol() == wanted.protocol() && port.mode() == wanted.mode()) {
                 assigned.remove(port);
                 return wanted.withPublished(port.published());
             }

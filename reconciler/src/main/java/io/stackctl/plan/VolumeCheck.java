@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.plan.Refusal.Unplaceable;
 import io.stackctl.schedule.Capacity;
@@ -20,6 +21,9 @@ import io.stackctl.volume.VolumeScheduler;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Refuses a service that cannot run on the node that has its volumes. */
@@ -118,12 +122,18 @@ final class VolumeCheck {
      * over their volumes, as in a rename.
      */
     static ClusterState withoutPruned(PlanDraft draft, ClusterState state) {
-        return state.with(draft.steps.stream()
+        Set<String> pruned = draft.steps.stream()
                 .filter(step ->
                         step instanceof PlanStep.Remove && step.subject().kind() == ObjectKind.SERVICE)
-                .flatMap(step -> Owners.service(state, step.subject().name()).stream())
-                .filter(service -> draft.planned.stream()
-                        .noneMatch(planned -> planned.after().id().equals(service.id())))
+                .map(step -> step.subject().name())
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (pruned.isEmpty()) {
+            return state;
+        }
+        var planned = new TreeSet<ServiceId>();
+        draft.planned.forEach(service -> planned.add(service.after().id()));
+        return state.with(Owners.services(state)
+                .filter(service -> pruned.contains(service.name()) && !planned.contains(service.id()))
                 .<Change>map(service -> new Change.PutService(
                         service.markedForRemoval(draft.context().now())))
                 .toList());

@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -10,8 +11,10 @@ import io.stackctl.storage.SharedStorage;
 import io.stackctl.storage.TasksBySpec;
 import io.stackctl.volume.VolumeNames;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -27,12 +30,14 @@ final class VolumeDrivers {
     private final ClusterState state;
     private final ServiceSpec spec;
     private final SharedStorage sharedStorage;
+    private final Map<String, MountSpec.Volume> ownLiveVolumes;
 
     VolumeDrivers(PlanDraft draft, ServiceSpec spec) {
         this.draft = draft;
         this.state = draft.state();
         this.spec = spec;
         this.sharedStorage = new SharedStorage(state);
+        this.ownLiveVolumes = declarations(state, draft.liveService(spec.name()).stream());
     }
 
     /** Returns the spec with the drivers of the existing volumes that it contradicts. */
@@ -101,13 +106,18 @@ final class VolumeDrivers {
 
     /** How this service declares the volume now, or else how its stack does. Another stack's options may have its credentials. */
     private Optional<MountSpec.Volume> liveDeclaration(MountSpec.Volume wanted) {
-        var siblings =
-                Owners.services(state).filter(service -> service.stack().isPresent() && draft.owns(service.stack()));
-        return Stream.concat(Owners.service(state, spec.name()).stream(), siblings)
-                .flatMap(service -> state.specs().get(service.spec()).stream())
+        return wanted.name()
+                .map(name ->
+                        ownLiveVolumes.getOrDefault(name, draft.liveVolumes().get(name)));
+    }
+
+    /** The first declaration of each data volume in the services' current specs, by its name. */
+    static Map<String, MountSpec.Volume> declarations(ClusterState state, Stream<Service> services) {
+        var byName = new TreeMap<String, MountSpec.Volume>();
+        services.flatMap(service -> state.specs().get(service.spec()).stream())
                 .flatMap(VolumeDrivers::dataVolumes)
-                .filter(volume -> volume.name().equals(wanted.name()))
-                .findFirst();
+                .forEach(volume -> byName.putIfAbsent(volume.name().orElseThrow(), volume));
+        return byName;
     }
 
     private SortedSet<NodeId> localNodes(MountSpec.Volume mount) {

@@ -81,17 +81,17 @@ final class VolumeWarnings {
     private List<String> driverConflicts(List<ServiceSpec> requested) {
         var texts = new TreeMap<String, String>();
         for (ServiceSpec spec : requested) {
+            var drivers = new VolumeDrivers(draft, spec);
             for (MountSpec.Volume volume : VolumeDrivers.dataVolumes(spec).toList()) {
-                driverConflict(spec, volume)
+                driverConflict(drivers, volume)
                         .ifPresent(text -> texts.putIfAbsent(volume.name().orElseThrow(), text));
             }
         }
         return List.copyOf(texts.values());
     }
 
-    private Optional<String> driverConflict(ServiceSpec spec, MountSpec.Volume volume) {
+    private Optional<String> driverConflict(VolumeDrivers drivers, MountSpec.Volume volume) {
         String name = volume.name().orElseThrow();
-        var drivers = new VolumeDrivers(draft, spec);
         Optional<VolumeDrivers.Existing> existing = drivers.contradictedBy(volume);
         if (existing.isPresent()) {
             var differences =

@@ -2,6 +2,7 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -13,7 +14,10 @@ import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Ranks the tasks that write the same storage. Ranks are derived from the cluster state, so a rollback returns the storage
@@ -38,6 +42,7 @@ final class WriterRanks {
 
     private final TickDraft draft;
     private final Map<SpecKey, Map<String, Rank>> cache = new TreeMap<>();
+    private final Map<SpecKey, Map<Slot, Set<String>>> written = new TreeMap<>();
 
     WriterRanks(TickDraft draft) {
         this.draft = draft;
@@ -76,7 +81,17 @@ final class WriterRanks {
             return false;
         }
         Optional<ServiceSpec> spec = draft.state().specs().get(target);
-        return spec.isPresent() && !storage.isWrittenBy(spec.get(), task.slot());
+        return spec.isPresent()
+                && !writtenNames(target, spec.get(), task.slot()).contains(storage.name());
+    }
+
+    private Set<String> writtenNames(SpecKey key, ServiceSpec spec, Slot slot) {
+        return written.computeIfAbsent(key, _ -> new TreeMap<>())
+                .computeIfAbsent(
+                        slot,
+                        _ -> WrittenStorage.of(spec, slot).stream()
+                                .map(WrittenStorage::name)
+                                .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     /** The spec that the service is meant to reach. */

@@ -17,9 +17,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A plan whose order and placement are read from its rehearsal. Its ID and its changes are the planner's. */
@@ -98,6 +101,10 @@ public record RehearsedPlan(StackPlan plan, Forecast forecast) {
                         .anyMatch(service -> !end.spec(service).mode().onEachNode()
                                 && starts.nodes(service).findAny().isPresent());
         var forecast = new Forecast(extent, changes, choosesNodes && isConcurrent(plan, changes));
+        Set<String> stoppedFirst = changes.stream()
+                .filter(tasks -> tasks.stoppedFirst() > 0)
+                .map(TaskChanges::service)
+                .collect(Collectors.toCollection(TreeSet::new));
         PlacementPreview placement = new RehearsedPlacement(before, plan, end).read(services, starts);
         return new RehearsedPlan(
                 new StackPlan(
@@ -106,7 +113,7 @@ public record RehearsedPlan(StackPlan plan, Forecast forecast) {
                         plan.from(),
                         plan.to(),
                         plan.steps().stream()
-                                .map(step -> withOrder(step, forecast))
+                                .map(step -> withOrder(step, stoppedFirst))
                                 .toList(),
                         plan.drift(),
                         placement,
@@ -139,12 +146,12 @@ public record RehearsedPlan(StackPlan plan, Forecast forecast) {
                 && effect.parallelism() < effect.tasks();
     }
 
-    private static PlanStep withOrder(PlanStep step, Forecast forecast) {
+    private static PlanStep withOrder(PlanStep step, Set<String> stoppedFirst) {
         if (!(step instanceof PlanStep.Change(var subject, var fields, Effect.TasksReplaced effect))
                 || effect.order() != Rollout.Order.START_FIRST) {
             return step;
         }
-        boolean forced = forecast.of(subject.name()).stoppedFirst() > 0;
+        boolean forced = stoppedFirst.contains(subject.name());
         return new PlanStep.Change(
                 subject,
                 fields,

@@ -74,9 +74,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
     }
 
     public static Optional<SpecKey> key(StackRevision revision, ServiceId service) {
-        return revision.services().values().stream()
-                .filter(key -> key.service().equals(service))
-                .findFirst();
+        return revision.specOf(service);
     }
 
     /**

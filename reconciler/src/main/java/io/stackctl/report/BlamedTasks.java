@@ -9,14 +9,26 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.report.ReleaseFacts.WitnessedTask;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the task that explains a failure, among those that exist and those that a waiting command has seen. */
-record BlamedTasks(ReleaseFacts facts) {
+final class BlamedTasks {
     private static final Comparator<WitnessedTask> BY_AGE =
             Comparator.comparing(found -> found.task().creationOrder());
+
+    private final ReleaseFacts facts;
+    private @Nullable Map<String, List<WitnessedTask>> byService;
+
+    BlamedTasks(ReleaseFacts facts) {
+        this.facts = facts;
+    }
 
     Optional<WitnessedTask> named(String id) {
         Optional<WitnessedTask> named =
@@ -40,9 +52,8 @@ record BlamedTasks(ReleaseFacts facts) {
 
     /** The latest failure of the version whose rollout has stopped. */
     Optional<WitnessedTask> latestFailure(ServiceState service) {
-        return all().filter(found -> found.service().name().equals(service.name())
-                        && isFailing(found.task())
-                        && belongsToStoppedRollout(found, service.service()))
+        return of(service)
+                .filter(found -> isFailing(found.task()) && belongsToStoppedRollout(found, service.service()))
                 .max(BY_AGE);
     }
 
@@ -56,9 +67,8 @@ record BlamedTasks(ReleaseFacts facts) {
 
     /** The service's latest failure in the revision that the rollback undid. */
     Optional<WitnessedTask> latestUndone(ServiceState service, Stack stack, StackRevision rollback) {
-        return all().filter(found -> found.service().name().equals(service.name())
-                        && isFailing(found.task())
-                        && belongsToUndone(found.task(), stack, rollback))
+        return of(service)
+                .filter(found -> isFailing(found.task()) && belongsToUndone(found.task(), stack, rollback))
                 .max(BY_AGE);
     }
 
@@ -112,6 +122,16 @@ record BlamedTasks(ReleaseFacts facts) {
                 || task.status().unhealthy()
                 || (task.phase() == Phase.STARTING
                         && task.status().activity().failedCheck().isPresent());
+    }
+
+    private Stream<WitnessedTask> of(ServiceState service) {
+        if (byService == null) {
+            var grouped = new TreeMap<String, List<WitnessedTask>>();
+            all().forEach(found -> grouped.computeIfAbsent(found.service().name(), _ -> new ArrayList<>())
+                    .add(found));
+            byService = grouped;
+        }
+        return byService.getOrDefault(service.name(), List.of()).stream();
     }
 
     /** What was witnessed comes first, because a rollback clears the error of a task that it stops. */

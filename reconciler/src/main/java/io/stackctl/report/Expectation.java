@@ -3,8 +3,8 @@ package io.stackctl.report;
 import io.stackctl.cluster.Revision;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
-import io.stackctl.plan.Subject;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The change that a command waits for.
@@ -25,22 +25,29 @@ public record Expectation(
         List<String> uncheckedServices,
         boolean rollback,
         boolean planUnknown) {
+    public Expectation {
+        steps = IndexedSteps.of(steps);
+    }
+
     public Expectation(Revision revision, long stackRevision, boolean changed, List<PlanStep> steps) {
         this(revision, stackRevision, changed, steps, List.of(), false, false);
     }
 
+    /** The plan's steps for the service of that name. */
+    public Stream<PlanStep> stepsOf(String service) {
+        return IndexedSteps.of(steps).named(service).stream()
+                .filter(step -> step.subject().kind() == ObjectKind.SERVICE);
+    }
+
     /** Whether the plan creates or changes the service. */
     public boolean changes(String service) {
-        var subject = new Subject(ObjectKind.SERVICE, service);
         return planUnknown
-                || steps.stream()
-                        .anyMatch(step -> step.subject().equals(subject)
-                                && (step instanceof PlanStep.Create || step instanceof PlanStep.Change));
+                || stepsOf(service)
+                        .anyMatch(step -> step instanceof PlanStep.Create || step instanceof PlanStep.Change);
     }
 
     public boolean onlyRestarts(String service) {
-        return steps.stream()
-                .anyMatch(step -> step.onlyRestarts() && step.subject().name().equals(service));
+        return stepsOf(service).anyMatch(PlanStep::onlyRestarts);
     }
 
     /** Returns a copy for a requested rollback. */

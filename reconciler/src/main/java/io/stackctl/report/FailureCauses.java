@@ -12,9 +12,12 @@ import io.stackctl.release.Release;
 import io.stackctl.report.ReleaseFacts.WitnessedTask;
 import io.stackctl.rollout.ServiceVerdict;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Traces the faults of a release, and the failures that services and revisions record, to their causes. */
@@ -40,6 +43,7 @@ public final class FailureCauses {
     private final ReleaseFacts facts;
     private final BlamedTasks tasks;
     private final List<Fault> faults;
+    private final Map<String, List<ServiceState>> servicesByName = new TreeMap<>();
 
     public FailureCauses(ReleaseFacts facts) {
         this(facts, Verdict.of(facts.status(), facts.expected()));
@@ -48,6 +52,11 @@ public final class FailureCauses {
     FailureCauses(ReleaseFacts facts, Verdict outcome) {
         this.facts = facts;
         this.tasks = new BlamedTasks(facts);
+        facts.status()
+                .services()
+                .forEach(service -> servicesByName
+                        .computeIfAbsent(service.name(), _ -> new ArrayList<>())
+                        .add(service));
         this.faults = switch (outcome) {
             case Verdict.RolledBack(var found) -> found;
             case Verdict.Failed(var found) -> found;
@@ -331,8 +340,7 @@ public final class FailureCauses {
 
     /** A service that is being removed can share its name with its successor. */
     private ServiceState service(String name) {
-        return facts.status().services().stream()
-                .filter(service -> service.name().equals(name))
+        return servicesByName.getOrDefault(name, List.of()).stream()
                 .min(Comparator.comparing(service -> service.service().removing()))
                 .orElseThrow();
     }

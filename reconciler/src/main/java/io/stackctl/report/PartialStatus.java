@@ -6,6 +6,7 @@ import io.stackctl.plan.PlanStep;
 import io.stackctl.view.StackPhase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 
 /** Reduces a stack's status to what decides the outcome of a partial deploy. */
 public final class PartialStatus {
@@ -14,14 +15,17 @@ public final class PartialStatus {
     /** {@code skipped} has the full names of the services that the deploy left as they were. */
     public static StackStatus of(StackStatus status, List<String> skipped, Expectation expected) {
         var included = new ArrayList<ServiceState>();
+        var skippedNames = new TreeSet<>(skipped);
+        var outside = new ArrayList<ServiceState>();
         boolean pausedOutside = false;
         for (ServiceState service : status.services()) {
             // A pre-deploy job can have the name of a skipped service that was never deployed.
-            if (!skipped.contains(service.name())
+            if (!skippedNames.contains(service.name())
                     || service.service().preDeploy()
                     || keepsReleaseOpen(service.service())) {
                 included.add(service);
             } else {
+                outside.add(service);
                 pausedOutside |= service.service().progress() instanceof Progress.Paused;
             }
         }
@@ -32,9 +36,8 @@ public final class PartialStatus {
                 phase = status.rollbackReason().isPresent() ? StackPhase.ROLLED_BACK : StackPhase.SETTLED;
             } else {
                 // A skipped service was rolled back and failed the release, so the outcome must name it.
-                status.services().stream()
-                        .filter(service -> service.service().progress() instanceof Progress.RolledBack
-                                && !included.contains(service))
+                outside.stream()
+                        .filter(service -> service.service().progress() instanceof Progress.RolledBack)
                         .forEach(included::add);
             }
         }
@@ -65,7 +68,7 @@ public final class PartialStatus {
     }
 
     private static boolean isChangedBy(Expectation expected, Service service) {
-        return expected.steps().stream()
+        return expected.stepsOf(service.name())
                 .anyMatch(step -> step instanceof PlanStep.Change
                         && step.subject().id().equals(service.id().value()));
     }

@@ -89,7 +89,7 @@ public sealed interface Verdict {
     }
 
     private static boolean isPruned(ServiceState service, Expectation expected) {
-        return expected.steps().stream()
+        return expected.stepsOf(service.name())
                 .anyMatch(step -> step instanceof PlanStep.Remove
                         && step.subject().id().equals(service.service().id().value()));
     }

@@ -9,8 +9,10 @@ import io.stackctl.spec.Namespace;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -68,19 +70,28 @@ public final class CrossStackStorage {
     }
 
     private final List<Use> planned;
-    private final List<Use> existing;
+    private final Map<String, List<Use>> existing = new TreeMap<>();
 
     /** {@code specs} are planned for {@code stack}, which is empty for a standalone service. */
     public CrossStackStorage(ClusterState state, String stack, Collection<ServiceSpec> specs) {
         this.planned = specs.stream().flatMap(spec -> uses(stack, spec)).toList();
-        this.existing = planned.isEmpty() ? List.of() : uses(state);
+        if (!planned.isEmpty()) {
+            uses(state)
+                    .forEach(use -> existing.computeIfAbsent(use.storage().name(), _ -> new ArrayList<>())
+                            .add(use));
+        }
+    }
+
+    /** The current uses of the same storage. */
+    private Stream<Use> existingUsesOf(Use use) {
+        return existing.getOrDefault(use.storage().name(), List.of()).stream();
     }
 
     /** The evident second instances, except on volumes that the stack already mounts. */
     public List<Duplicate> duplicates() {
         return planned.stream()
                 .filter(use -> !use.stack().isEmpty() && !isAlreadyMounted(use))
-                .flatMap(use -> existing.stream()
+                .flatMap(use -> existingUsesOf(use)
                         .filter(use::duplicates)
                         .limit(1)
                         .map(other -> new Duplicate(
@@ -96,7 +107,7 @@ public final class CrossStackStorage {
     public List<String> warnings() {
         var users = new TreeMap<String, SortedSet<String>>();
         for (Use use : planned) {
-            existing.stream()
+            existingUsesOf(use)
                     .filter(use::sharesWith)
                     .forEach(other -> users.computeIfAbsent(describe(other), _ -> new TreeSet<>())
                             .add(other.spec().name()));
@@ -112,9 +123,7 @@ public final class CrossStackStorage {
     }
 
     private boolean isAlreadyMounted(Use use) {
-        return existing.stream()
-                .anyMatch(other -> other.stack().equals(use.stack())
-                        && other.storage().name().equals(use.storage().name()));
+        return existingUsesOf(use).anyMatch(other -> other.stack().equals(use.stack()));
     }
 
     private static List<Use> uses(ClusterState state) {

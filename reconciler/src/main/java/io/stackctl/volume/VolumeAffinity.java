@@ -227,10 +227,7 @@ public final class VolumeAffinity {
         }
         // If no node satisfies the constraints of all the services, each gets a separate volume. Then only this
         // service's writable uploads count.
-        var others = volumes.stream()
-                .filter(_ -> !common.isEmpty())
-                .flatMap(index.users()::pinnedUsers)
-                .map(VolumeUsers.User::spec);
+        var others = index.users().pinnedSpecs(volumes).filter(_ -> !common.isEmpty());
         var copies = UploadCopies.tasks(state, index, Stream.concat(Stream.of(spec), others));
         var live = copies.stream()
                 .filter(task -> task.occupiesSlot() && task.alive())
@@ -278,9 +275,9 @@ public final class VolumeAffinity {
     }
 
     private SortedSet<NodeId> commonNodes(Collection<String> volumes) {
-        var constraints = Constraints.all(volumes.stream()
-                .flatMap(index.users()::pinnedUsers)
-                .flatMap(user -> user.spec().placement().constraints().stream())
+        var constraints = Constraints.all(index.users()
+                .pinnedSpecs(volumes)
+                .flatMap(user -> user.placement().constraints().stream())
                 .distinct()
                 .toList());
         var nodes = new TreeSet<NodeId>();

@@ -83,6 +83,9 @@ public record VolumeMount(String name, boolean readOnly, boolean pinsToNode) {
 
     /** Whether the mount refers to the node-local volume {@code name} in any of the service's slots. */
     public static boolean refersTo(ServiceSpec spec, MountSpec.Volume mount, String name) {
+        if (!mount.name().orElse("").contains("{{")) {
+            return name.equals(mount.name().orElse(null)) && mount.onNodeDisk();
+        }
         return mount.onNodeDisk()
                 && IntStream.rangeClosed(1, distinctSlots(spec))
                         .mapToObj(slot -> stableName(mount.name().orElseThrow(), spec, new Slot.Replica(slot)))

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The services that mount each node-local volume, including those of revisions that wait for a pre-deploy command. */
@@ -82,13 +83,30 @@ public final class VolumeUsers {
         return of(volume).stream().filter(user -> user.mount().pinsToNode() && !user.derived());
     }
 
+    /** The specs of the volumes' {@link #pinnedUsers}, each once. */
+    Stream<ServiceSpec> pinnedSpecs(Collection<String> volumes) {
+        return volumes.stream().flatMap(this::pinnedUsers).map(User::spec).filter(firstVisits());
+    }
+
+    /** Accepts each spec once. It compares only specs of the same name, because hashing one visits all its mounts. */
+    private static Predicate<ServiceSpec> firstVisits() {
+        var visited = new TreeMap<String, List<ServiceSpec>>();
+        return spec -> {
+            List<ServiceSpec> sameName = visited.computeIfAbsent(spec.name(), _ -> new ArrayList<>());
+            return !sameName.contains(spec) && sameName.add(spec);
+        };
+    }
+
     /** The given volumes, and all volumes that a service mounts together with one of them, transitively. */
     SortedSet<String> connected(Collection<String> volumes) {
         var found = new TreeSet<>(volumes);
         var queue = new ArrayDeque<>(found);
+        var isUnvisited = firstVisits();
         while (!queue.isEmpty()) {
             pinnedUsers(queue.remove())
-                    .flatMap(user -> VolumeMount.of(user.spec(), new Slot.Replica(1)).stream())
+                    .map(User::spec)
+                    .filter(isUnvisited)
+                    .flatMap(spec -> VolumeMount.of(spec, new Slot.Replica(1)).stream())
                     .filter(mount -> mount.pinsToNode() && found.add(mount.name()))
                     .forEach(mount -> queue.add(mount.name()));
         }

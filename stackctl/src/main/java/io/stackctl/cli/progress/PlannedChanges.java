@@ -3,7 +3,6 @@ package io.stackctl.cli.progress;
 import io.stackctl.cluster.Progress;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
-import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.ServiceState;
@@ -22,10 +21,7 @@ final class PlannedChanges {
     private PlannedChanges() {}
 
     static Optional<PlanStep> step(ServiceState service, Expectation expected) {
-        return expected.steps().stream()
-                .filter(step -> step.subject().kind() == ObjectKind.SERVICE
-                        && step.subject().name().equals(service.name()))
-                .findFirst();
+        return expected.stepsOf(service.name()).findFirst();
     }
 
     /** Returns a text such as {@code image web:7 -> web:2; environment changed}, or an empty string. */

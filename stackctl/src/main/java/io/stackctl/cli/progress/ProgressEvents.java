@@ -4,6 +4,7 @@ import io.stackctl.cli.output.Durations;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
@@ -28,6 +29,7 @@ public final class ProgressEvents {
     private final StackStatus after;
     private final Expectation expected;
     private final boolean withCounts;
+    private final Map<ServiceId, ServiceState> earlierServices = new TreeMap<>();
     private final List<ProgressEvent> collected = new ArrayList<>();
 
     private ProgressEvents(Optional<StackStatus> before, StackStatus after, Expectation expected, boolean withCounts) {
@@ -35,6 +37,8 @@ public final class ProgressEvents {
         this.before = before;
         this.after = after;
         this.expected = expected;
+        before.ifPresent(status -> status.services()
+                .forEach(service -> earlierServices.put(service.service().id(), service)));
     }
 
     /**
@@ -60,9 +64,8 @@ public final class ProgressEvents {
     }
 
     private void addServiceEvents(ServiceState service) {
-        Optional<ServiceState> earlier = before.flatMap(status -> status.services().stream()
-                .filter(other -> other.service().id().equals(service.service().id()))
-                .findFirst());
+        Optional<ServiceState> earlier =
+                Optional.ofNullable(earlierServices.get(service.service().id()));
         if (before.isEmpty()) {
             addChangeEvent(service);
         }

@@ -1,6 +1,7 @@
 package io.stackctl.cli.progress;
 
 import io.stackctl.cli.output.Durations;
+import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cli.progress.ServiceView.Mark;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
@@ -24,8 +25,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -33,7 +37,31 @@ import java.util.stream.Stream;
 final class ServiceViews {
     private static final String COMPLETED = "completed";
 
+    /**
+     * The rollouts in progress, for which other services may wait.
+     *
+     * @param positions their order in the status, by the short names of their services
+     */
+    private record Rollouts(Map<String, Integer> positions, boolean includePreDeploy) {
+        static Rollouts of(StackStatus status) {
+            var positions = new HashMap<String, Integer>();
+            boolean preDeploy = false;
+            for (ServiceState service : status.services()) {
+                if (service.service().progress() instanceof Progress.Rolling) {
+                    positions.putIfAbsent(service.shortName(), positions.size());
+                    preDeploy |= service.service().preDeploy();
+                }
+            }
+            return new Rollouts(positions, preDeploy);
+        }
+
+        Stream<String> among(Set<String> names) {
+            return names.stream().filter(positions::containsKey).sorted(Comparator.comparing(positions::get));
+        }
+    }
+
     private final StackStatus status;
+    private final Rollouts rollouts;
     private final ServiceState service;
     private final Optional<PlanStep> step;
     private final String plannedChange;
@@ -41,7 +69,8 @@ final class ServiceViews {
     private final int done;
     private final int desired;
 
-    private ServiceViews(StackStatus status, ServiceState service, Expectation expected) {
+    private ServiceViews(StackStatus status, Rollouts rollouts, ServiceState service, Expectation expected) {
+        this.rollouts = rollouts;
         this.status = status;
         this.service = service;
         this.step = PlannedChanges.step(service, expected);
@@ -55,8 +84,13 @@ final class ServiceViews {
         this.done = (int) slots.stream().filter(this::isDone).count();
     }
 
-    static ServiceView of(StackStatus status, ServiceState service, Expectation expected) {
-        return new ServiceViews(status, service, expected).view();
+    /** Returns the views of all services, in the order of their names. */
+    static List<ServiceView> of(StackStatus status, Expectation expected) {
+        var rollouts = Rollouts.of(status);
+        return status.services().stream()
+                .sorted(NaturalOrder.by(ServiceState::shortName))
+                .map(service -> new ServiceViews(status, rollouts, service, expected).view())
+                .toList();
     }
 
     /** During a rolling update, a slot that still runs an older task is not done. */
@@ -134,10 +168,7 @@ final class ServiceViews {
         }
         return service.spec()
                 .dependencies()
-                .flatMap(dependencies -> status.services().stream()
-                        .filter(other -> other.service().progress() instanceof Progress.Rolling)
-                        .map(ServiceState::shortName)
-                        .filter(name -> dependencies.on().containsKey(name))
+                .flatMap(dependencies -> rollouts.among(dependencies.on().keySet())
                         .filter(name -> ProjectLifecycle.applies(service.spec())
                                 || dependencies.on().get(name) != Condition.STARTED)
                         .findFirst());
@@ -147,9 +178,7 @@ final class ServiceViews {
     private boolean waitsForPreDeploy() {
         return !service.service().preDeploy()
                 && step.filter(PlanStep.Change.class::isInstance).isPresent()
-                && status.services().stream()
-                        .map(ServiceState::service)
-                        .anyMatch(other -> other.preDeploy() && other.progress() instanceof Progress.Rolling);
+                && rollouts.includePreDeploy();
     }
 
     /** A rollback is not a failure if it was requested or happened before this deploy. */

@@ -1,10 +1,8 @@
 package io.stackctl.cli.progress;
 
 import io.stackctl.cli.output.Durations;
-import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cli.progress.ServiceView.Mark;
 import io.stackctl.report.Expectation;
-import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,10 +22,7 @@ public record StackView(String name, String revisions, List<ServiceView> service
 
     /** Builds the view as a pure function of the status and the expectation. */
     public static StackView of(StackStatus status, Expectation expected) {
-        var services = status.services().stream()
-                .sorted(NaturalOrder.by(ServiceState::shortName))
-                .map(service -> ServiceViews.of(status, service, expected))
-                .toList();
+        var services = ServiceViews.of(status, expected);
         return new StackView(status.name(), revisions(expected), services);
     }
 

@@ -35,10 +35,7 @@ public final class Lookup {
 
     /** Finds a service by its full name only. */
     public static Optional<Service> serviceByName(ClusterState state, String name) {
-        return state.services()
-                .values()
-                .filter(service -> !service.removing() && service.name().equals(name))
-                .findFirst();
+        return ServiceNames.of(state).find(name);
     }
 
     /** If several secrets have the name, returns the newest. The others are kept for services that still use them. */

@@ -57,12 +57,12 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
             "IMAGE");
 
     String text() {
+        ReleaseReport release = report.release();
         var text = new StringBuilder(headline());
         report.deploy().stack().current().ifPresent(revision -> text.append(line("", describe(revision))));
         locks.stream().findFirst().ifPresent(holder -> text.append(line("", holder.toString())));
         locks.stream().skip(1).forEach(claim -> text.append(line("", RollbackText.queued(claim))));
-        text.append('\n').append(table());
-        ReleaseReport release = report.release();
+        text.append('\n').append(table(release));
         for (Problem problem : report.problems()) {
             boolean omitted = problem.message().isEmpty() || repeatsCause(problem, release);
             String message = omitted ? "" : ": " + problem.message();
@@ -149,7 +149,8 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
     }
 
     /** The details are appended separately, so that they wrap within their column. */
-    private String table() {
+    private String table(ReleaseReport release) {
+        var causes = new FailureCauses(report.facts());
         List<ServiceState> services = report.status().services();
         List<String> rows = new Listing(SERVICES, new Output.Table(Optional.empty()), false)
                 .print(services.stream().map(this::row).toList())
@@ -158,18 +159,17 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
         String cell = "%-" + (rows.stream().mapToInt(String::length).max().orElse(0) + 3) + "s";
         var text = new StringBuilder(cell.formatted(rows.getFirst()) + "DETAIL\n");
         for (int index = 0; index < services.size(); index++) {
-            text.append(line(cell.formatted(rows.get(index + 1)), detail(services.get(index))));
+            text.append(line(cell.formatted(rows.get(index + 1)), detail(services.get(index), release, causes)));
         }
         return text.toString();
     }
 
-    private String detail(ServiceState service) {
+    private String detail(ServiceState service, ReleaseReport release, FailureCauses causes) {
         if (!onTerminal()) {
             return StatusOutput.detail(report, service);
         }
-        String reason = new FailureCauses(report.facts()).reason(service, report.health(service));
-        boolean shownAsCause =
-                report.release().cause().map(FailureCause::summary).equals(Optional.of(reason));
+        String reason = causes.reason(service, report.health(service));
+        boolean shownAsCause = release.cause().map(FailureCause::summary).equals(Optional.of(reason));
         return StatusOutput.detail(report, service, shownAsCause ? "" : reason);
     }
 

@@ -54,12 +54,12 @@ export function groupBy(items, field) {
 /** Groups problems by the ID of the node or service whose card shows them. Those under '' get cards of their own. */
 function assignProblems({ problems, nodes, services }) {
   const ids = new Set([...nodes, ...services].map(({ id }) => id));
-  const troubled = services.filter(needsAttention).sort(troubleFirst);
+  const troubled = groupBy(services.filter(needsAttention).sort(troubleFirst), 'stack');
   const cardOf = ({ id, category, stack }) => {
     const [object] = id.split('/');
     if (ids.has(object)) return object;
     // A stack's problem appears with its least healthy service.
-    return (category === 'workload' && troubled.find(service => service.stack === stack)?.id) || '';
+    return (category === 'workload' && troubled.get(stack)?.[0].id) || '';
   };
   return groupBy(problems.map(problem => ({ ...problem, card: cardOf(problem) })), 'card');
 }
@@ -69,8 +69,7 @@ function serviceHealth(service, problems) {
   return problems.length && !needsAttention(service) ? { ...service.health, ...problemHealth(problems), fromProblems: true } : service.health;
 }
 
-function otherProblem(problem, backups) {
-  const backup = backups.find(({ id }) => id === problem.id);
+function otherProblem(problem, backup) {
   const health = problemHealth([problem]);
   if (backup && problem.kind === 'backup') health.state = backup.failed ? 'failed' : 'overdue';
   return { ...problem, name: backup?.name ?? problem.subject, backup, health };
@@ -103,12 +102,13 @@ export function indexCluster(snapshot) {
     const index = new Map(items.map(item => [item[field], item]));
     return key => index.get(key);
   };
+  const backups = groupBy(snapshot.backups, 'id');
   return {
     nodes,
     services,
     stacks,
     tasks: snapshot.tasks,
-    otherProblems: (problemsByCard.get('') ?? []).map(problem => otherProblem(problem, snapshot.backups)),
+    otherProblems: (problemsByCard.get('') ?? []).map(problem => otherProblem(problem, backups.get(problem.id)?.[0])),
     volumeBackup: lookup(snapshot.volumeBackups, 'name'),
     readOnly: snapshot.readOnly,
     node: lookup(nodes, 'id'),

@@ -38,11 +38,15 @@ export function Replicas({ service }) {
     betweenVersions(service) && h('small', `${service.updated} ${newer}, ${service.running - service.updated} ${older}`));
 }
 
-/** Any ready node serves an ingress port. A host-mode port is open only where a task runs. */
-function portUrl(port, service, cluster) {
+/** The node that a port's link leads to, by publish mode. Any ready node serves an ingress port. A host-mode port is open only where a task runs. */
+function linkedNodes(service, cluster) {
   const ready = cluster.nodes.filter(node => node.state === 'ready');
-  const node = ready.find(each => service.tasks.some(task => task.node === each.id && task.look === 'running'))
-    ?? (port.mode === 'ingress' ? ready[0] : undefined);
+  const withTask = new Set(service.tasks.filter(task => task.look === 'running').map(task => task.node));
+  const host = ready.find(node => withTask.has(node.id));
+  return { host, ingress: host ?? ready[0] };
+}
+
+function portUrl(port, node) {
   const address = ['', '0.0.0.0', '::'].includes(port.address) ? node?.address : port.address;
   const host = address?.replace(/^([^:]*|\[.*\]):\d+$/, '$1');
   if (port.protocol !== 'tcp' || !port.port || !host || !/^[\w.:[\]-]+$/.test(host)) return undefined;
@@ -51,10 +55,10 @@ function portUrl(port, service, cluster) {
 }
 
 export function Ports({ service, most = Infinity }) {
-  const cluster = useCluster();
+  const nodes = linkedNodes(service, useCluster());
   const shown = service.published.slice(0, most).map(port => {
     const text = `${port.port || '*'}:${port.target}${port.protocol === 'tcp' ? '' : `/${port.protocol}`}`;
-    const href = portUrl(port, service, cluster);
+    const href = portUrl(port, nodes[port.mode]);
     return href ? h('a.port', { href, target: '_blank', rel: 'noreferrer', title: href }, text) : text;
   });
   const more = service.published.length - shown.length;

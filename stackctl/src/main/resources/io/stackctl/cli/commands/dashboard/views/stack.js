@@ -19,7 +19,8 @@ const tasksOf = stack => stack.services.flatMap(service => service.tasks);
 function Summary({ stack }) {
   const { name, services } = stack;
   const usage = useUsage(`stack/${name}`);
-  const belongs = volume => volume.stack === name || services.some(service => volume.services.includes(service.name));
+  const names = new Set(services.map(service => service.name));
+  const belongs = volume => volume.stack === name || volume.services.some(user => names.has(user));
   const others = useCluster().otherProblems.filter(problem => problem.stack === name);
   return h(Fragment,
     h(Problems, { services, others }),
