@@ -35,8 +35,18 @@ public final class OnlyCopies {
                 + ". The data stays on that server's disk, so keep the disk until you have recovered the data";
     }
 
+    public static String oldCopiesWarning(String node, List<String> volumes) {
+        return "node " + node + " has an old copy of " + listed(volumes)
+                + ", which may have writes that exist nowhere else. Keep that server's disk, unless you have checked that"
+                + " you no longer need them";
+    }
+
     public static String describe(String node, List<String> volumes) {
-        return "node " + node + " has the only copy of " + (volumes.size() == 1 ? "volume " : "volumes ")
+        return "node " + node + " has the only copy of " + listed(volumes);
+    }
+
+    private static String listed(List<String> volumes) {
+        return (volumes.size() == 1 ? "volume " : "volumes ")
                 + String.join(", ", volumes.stream().limit(MAX_LISTED).toList())
                 + (volumes.size() > MAX_LISTED ? " and " + (volumes.size() - MAX_LISTED) + " more" : "");
     }

@@ -39,7 +39,7 @@ class KeptCopiesTest {
     }
 
     @Test
-    void repeatedImportsKeepTheLastThreeVersions(@TempDir Path files) throws IOException {
+    void repeatedImportsKeepTheOriginalAmongThreeVersions(@TempDir Path files) throws IOException {
         Path archive = files.resolve("data.tar");
         a.good("volume export --live -o " + archive + " s_data");
         b.volumes.write("s_data", "precious");
@@ -47,11 +47,11 @@ class KeptCopiesTest {
         a.good("volume import --replace s_data " + archive);
         assertThat(kept()).map(b.volumes::read).containsExactly("precious");
 
-        for (int night = 1; night <= 3; night++) {
-            b.volumes.write("s_data", "night " + night);
+        for (int round = 1; round <= 3; round++) {
+            b.volumes.write("s_data", "round " + round);
             a.good("volume import --replace s_data " + archive);
         }
-        assertThat(kept()).map(b.volumes::read).containsExactly("night 1", "night 2", "night 3");
+        assertThat(kept()).map(b.volumes::read).containsExactly("precious", "round 1", "round 3");
     }
 
     @Test
@@ -62,6 +62,50 @@ class KeptCopiesTest {
 
         b.volumes.write("s_data", "stray");
         assertThat(a.good(list)).contains("possible");
+    }
+
+    @Test
+    void aMovedCopyIsRedundantOnlyWhileItsSuccessorExists(@TempDir Path files) throws IOException {
+        String list = "volume ls --filter status=old --format {{.UniqueWrites}}";
+        Path archive = files.resolve("data.tar");
+        a.good("volume export --live -o " + archive + " s_data");
+        a.good("volume move s_data a");
+        a.good("volume move --replace s_data b");
+        assertThat(a.good(list)).contains("none");
+        assertThat(a.good("volume inspect --pretty " + kept().getFirst())).contains("unique writes: none");
+
+        a.good("volume import --replace s_data " + archive);
+        assertThat(a.good(list)).contains("possible");
+        assertThat(a.good("volume inspect --pretty " + kept().getFirst())).contains("unique writes: possible");
+    }
+
+    @Test
+    void aMovedCopyMayBeUniqueWhileItsSuccessorsNodeIsGone() {
+        a.good("volume move s_data a");
+        a.good("volume move --replace s_data b");
+        b.close();
+
+        a.await("volume ls --filter status=old --format {{.UniqueWrites}}", "possible");
+    }
+
+    @Test
+    void aLeavingNodeDoesNotCallAMovedCopyTheOnlyOne() throws IOException {
+        a.good("volume move s_data a");
+        b.volumes.write("other", "rows");
+
+        assertThat(b.good("swarm leave"))
+                .contains("may have their only copy: other.", "moved to another node: s_data.");
+    }
+
+    @Test
+    void removingANodeNamesOnlyTheOldCopiesThatMayBeUnique() throws IOException {
+        a.good(a.deployment("t", "services: {db: {<<: *app, volumes: [data:/data]}}\nvolumes: {data: {}}\n"));
+        a.good("volume move t_data b");
+        a.good("volume move s_data a");
+        a.good("stop t");
+        a.good("volume forget --node b t_data");
+
+        assertThat(a.good("node rm --force b")).contains("an old copy of volume t_data, which may");
     }
 
     @Test

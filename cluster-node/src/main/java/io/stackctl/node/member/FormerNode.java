@@ -13,6 +13,7 @@ import io.stackctl.node.member.host.SecretsDirectory;
 import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.store.StoreException;
+import io.stackctl.node.volume.sync.KeptVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -91,27 +92,40 @@ record FormerNode(
         }
     }
 
-    /** Names the volumes that stay on the host. A worker cannot know which of them another node also has. */
+    /** Names the volumes that stay on the host. A worker cannot know which of them another node still has. */
     Optional<String> volumesWarning() {
-        List<String> names = identity.map(this::localVolumes).orElse(List.of());
-        if (names.isEmpty()) {
-            return Optional.empty();
+        var unique = new ArrayList<String>();
+        var moved = new ArrayList<String>();
+        for (EngineVolumes.Volume volume : identity.map(this::localVolumes).orElse(List.of())) {
+            (KeptVolumes.wasHandedOver(volume) ? moved : unique).add(volume.name());
         }
-        return Optional.of("these volumes stay on this host, which may have their only copy: "
-                + String.join(", ", names.stream().limit(MAX_LISTED_VOLUMES).toList())
-                + (names.size() > MAX_LISTED_VOLUMES ? " and " + (names.size() - MAX_LISTED_VOLUMES) + " more" : "")
-                + ". Keep its disk until you are sure that you no longer need them");
+        var sentences = new ArrayList<String>();
+        if (!unique.isEmpty()) {
+            sentences.add("these volumes stay on this host, which may have their only copy: " + listed(unique)
+                    + ". Keep its disk until you are sure that you no longer need them");
+        }
+        if (!moved.isEmpty()) {
+            sentences.add((unique.isEmpty() ? "these" : "These")
+                    + " old copies stay on this host, unchanged since their data moved to another node: "
+                    + listed(moved)
+                    + ". You need them only if the moved data has been lost or replaced since");
+        }
+        return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(". ", sentences));
     }
 
-    private List<String> localVolumes(NodeIdentity node) {
+    private static String listed(List<String> names) {
+        return String.join(
+                        ", ", names.stream().sorted().limit(MAX_LISTED_VOLUMES).toList())
+                + (names.size() > MAX_LISTED_VOLUMES ? " and " + (names.size() - MAX_LISTED_VOLUMES) + " more" : "");
+    }
+
+    private List<EngineVolumes.Volume> localVolumes(NodeIdentity node) {
         try (var runtime = engines.apply(new Owner(node.cluster(), node.node()))) {
             Optional<EngineVolumes> volumes = runtime.volumes();
             return volumes.isEmpty()
                     ? List.of()
                     : volumes.get().list().stream()
                             .filter(EngineVolumes.Volume::onNodeDisk)
-                            .map(EngineVolumes.Volume::name)
-                            .sorted()
                             .toList();
         } catch (RuntimeFailure _) {
             // The cleanup reports an engine that does not respond.

@@ -68,7 +68,10 @@ public enum Feature {
     /** A task that is still starting reports the output of its failed health check. */
     FAILED_CHECKS(12),
     /** The source of a final copy confirms that no container can write its volumes. */
-    WRITER_CHECKS(12);
+    WRITER_CHECKS(12),
+
+    /** A node records whose writes a copy of a volume has taken over, and names the copies that it deletes at once. */
+    COPY_LINEAGE(13);
 
     private final int format;
 

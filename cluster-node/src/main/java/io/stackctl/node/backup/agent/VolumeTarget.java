@@ -8,6 +8,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.SwapObstacles;
 import io.stackctl.node.volume.mirror.Scratch;
+import io.stackctl.node.volume.sync.Lineage;
 import io.stackctl.spec.Namespace;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.VolumeRestore;
@@ -76,6 +77,8 @@ record VolumeTarget(EngineVolumes engine, UsedVolumes used, Scratch scratch, Vol
     public void fill(Fill fill) throws IOException, RuntimeFailure {
         var existing = find();
         if (existing.isPresent()) {
+            // The directory stays the same, but no longer has the writes that a move brought.
+            Lineage.UNKNOWN.recordFor(existing.get().path());
             fill.into(existing.get());
         } else {
             create(

@@ -20,12 +20,14 @@ import io.stackctl.wire.proto.SyncCommand;
 import io.stackctl.wire.proto.SyncSend;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** Connects the commands on synced copies to their streams. A command is aborted when its stream closes. */
 public record SyncCommands(
@@ -49,7 +51,7 @@ public record SyncCommands(
         return List.copyOf(names);
     }
 
-    void run(SyncCommand command, EngineVolumes engine, ManagerLink.CommandStream stream)
+    void run(SyncCommand command, EngineVolumes engine, ManagerLink.CommandStream stream, Predicate<String> isBeingRead)
             throws IOException, RuntimeFailure, InterruptedException {
         List<String> volumes = command.getVolumesList();
         for (String name : volumes) {
@@ -70,7 +72,10 @@ public record SyncCommands(
                         leader,
                         () -> 0,
                         () -> reportNames(
-                                new CopyInstallation(store, used, command.getInstall()).run(volumes), leader));
+                                new CopyInstallation(
+                                                store, used, command.getInstall(), InstantSource.system(), isBeingRead)
+                                        .run(volumes),
+                                leader));
             case LIST -> reportNames(store.volumes(), leader);
             case DISCARD -> {
                 for (String name : volumes) {

@@ -13,7 +13,9 @@ import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.files.TreeDigest;
 import io.stackctl.node.volume.sync.HandoverMarker;
+import io.stackctl.node.volume.sync.KeptExpiry;
 import io.stackctl.node.volume.sync.KeptVolumes;
+import io.stackctl.node.volume.sync.Lineage;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.wire.ArchiveChecksum;
 import io.stackctl.wire.Pairs;
@@ -26,7 +28,7 @@ import io.stackctl.wire.proto.VolumeWrite;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +100,10 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                                     .setLastWriteSeconds(usage.lastWrite().getEpochSecond()));
                     if (message.hasSize() && !deadline.hasExpired() && HandoverMarker.hasSameFiles(directory.path())) {
                         message.setUnchanged(true).setHandoverConfirmed(HandoverMarker.isConfirmed(directory.path()));
+                        HandoverMarker.fingerprint(directory.path()).ifPresent(message::setHandover);
                     }
+                    message.addAllLineage(Lineage.of(directory.path()).sources())
+                            .setEmpty(directory.isEmpty());
                 } catch (IOException _) {
                     // The volume is listed without a size.
                 }
@@ -155,7 +160,8 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
         }
         var tree = command.getTree() ? TreeDigest.of(directory.path()) : "";
         requireUnused(name, writers, remedy);
-        send(ExecOutput.newBuilder().setDigest(checksum.digest(tree)));
+        Lineage lineage = command.getTree() ? Lineage.ofSuccessor(directory.path()) : Lineage.UNKNOWN;
+        send(ExecOutput.newBuilder().setDigest(checksum.digest(tree)).addAllLineage(lineage.sources()));
     }
 
     void write(VolumeWrite command, Predicate<String> isBeingRead)
@@ -165,14 +171,30 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                 Pairs.fromMessages(command.getLabelsList()),
                 Pairs.fromMessages(command.getOptionsList())));
         requireWritable(command, directory);
-        var keptVolumes = new KeptVolumes(engine, command.getName());
-        Optional<String> kept;
-        var expired =
-                new ArrayList<String>(command.getKeep() ? keptVolumes.makeRoom(Instant.now(), isBeingRead) : List.of());
+        try (var expiry = KeptExpiry.begin(new KeptVolumes(engine, command.getName()), InstantSource.system())) {
+            var unreported = new ArrayList<String>(command.getKeep() ? expiry.expire(isBeingRead) : List.of());
+            if (command.getReportsRoom()) {
+                sendNames(unreported);
+                unreported.clear();
+                send(ExecOutput.newBuilder().setCopied(0));
+            }
+            Optional<String> kept = replaceData(command, directory, expiry);
+            used.recordAsOriginal(command.getName());
+            if (kept.isPresent()) {
+                sendNames(List.of(kept.get()));
+                sendNames(unreported);
+                sendNames(expiry.expire(isBeingRead.or(kept.get()::equals)));
+            }
+        }
+    }
+
+    /** Returns the volume that keeps the previous data. */
+    private Optional<String> replaceData(VolumeWrite command, VolumeDirectory directory, KeptExpiry expiry)
+            throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
         try (var staged = StagedCopy.beside(directory);
                 var archive = new ArchiveWriter(staged, directory)) {
             var checksum = new ArchiveChecksum();
-            receiveArchive(command, data -> archive.write(checksum.add(data)));
+            ExecInput end = receiveArchive(command, data -> archive.write(checksum.add(data)));
             archive.finish(
                     command.getHeartbeats()
                             ? new ComparisonHeartbeat(
@@ -184,29 +206,28 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                 throw new LinkBroken("the manager did not confirm the copy");
             }
             requireWritable(command, directory);
+            Lineage lineage = command.getTree()
+                    ? new Lineage(end.getEnd().getLineageList())
+                    : Lineage.ofArchive(checksum.digest(""));
             // An interrupt between the steps of the swap would leave the new data under the name of the kept volume.
-            kept = SupervisedWork.callUninterruptibly(() -> {
-                if (!command.getKeep() || directory.isEmpty()) {
+            return SupervisedWork.callUninterruptibly(() -> {
+                Optional<String> kept = Optional.empty();
+                if (command.getKeep() && !directory.isEmpty()) {
+                    kept = Optional.of(expiry.replace(staged, command.getReplacesCurrent(), lineage));
+                } else {
                     staged.activate(directory);
-                    return Optional.empty();
                 }
-                String name = keptVolumes.nameAt(Instant.now());
-                keptVolumes.replace(staged, name, command.getReplacesCurrent());
-                return Optional.of(name);
+                lineage.recordFor(directory.path());
+                return kept;
             });
-        }
-        used.recordAsOriginal(command.getName());
-        if (kept.isPresent()) {
-            sendName(kept.get());
-            expired.addAll(keptVolumes.expireAllBut(kept.get()));
-            for (String name : expired) {
-                sendName(name);
-            }
         }
     }
 
-    private void sendName(String volume) throws LinkBroken, InterruptedException {
-        send(ExecOutput.newBuilder().setVolume(EngineVolumeMessage.newBuilder().setName(volume)));
+    private void sendNames(List<String> volumes) throws LinkBroken, InterruptedException {
+        for (String volume : volumes) {
+            send(ExecOutput.newBuilder()
+                    .setVolume(EngineVolumeMessage.newBuilder().setName(volume)));
+        }
     }
 
     void confirmHandover(String name) throws RuntimeFailure, IOException {
@@ -216,8 +237,8 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
         }
     }
 
-    /** The data comes from the source node or from the leader. In both cases, the leader signals its end. */
-    private void receiveArchive(VolumeWrite command, VolumeReceiver.Sink sink)
+    /** The data comes from the source node or from the leader. In both cases, the leader signals its end, with the message that this returns. */
+    private ExecInput receiveArchive(VolumeWrite command, VolumeReceiver.Sink sink)
             throws IOException, LinkBroken, InterruptedException {
         var transfer = Optional.of(command)
                 .filter(VolumeWrite::hasSender)
@@ -226,9 +247,11 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
             if (transfer.isPresent()) {
                 send(ExecOutput.newBuilder().setCopied(0));
             }
-            for (var input = receive(); !input.hasEnd(); input = receive()) {
+            ExecInput input = receive();
+            for (; !input.hasEnd(); input = receive()) {
                 sink.write(input.getInput());
             }
+            return input;
         } finally {
             transfer.ifPresent(VolumeReceiver.Transfer::close);
         }

@@ -7,19 +7,24 @@ import io.stackctl.node.agent.task.ImagePrefetch;
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.volume.files.CopyFailure;
+import io.stackctl.node.volume.sync.KeptExpiry;
+import io.stackctl.node.volume.sync.KeptVolumes;
 import io.stackctl.node.volume.sync.TargetFull;
 import io.stackctl.node.volume.sync.UnusableCopy;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;
 import io.stackctl.wire.proto.VolumeCommand;
+import io.stackctl.wire.proto.VolumeRestore;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -157,10 +162,11 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
                 case CHECK_REPOSITORY -> backups.checkRepository(command.getCheckRepository(), stream);
                 case DUMP -> backups.dump(command.getDump(), stream);
                 case RESTORE ->
-                    withVolumeLock(command.getRestore().getName(), () -> backups.restore(command.getRestore(), stream));
+                    withVolumeLock(command.getRestore().getName(), () -> restore(command.getRestore(), engine, stream));
                 case SYNC ->
                     withVolumeLocks(
-                            SyncCommands.locks(command.getSync()), () -> syncs.run(command.getSync(), engine, stream));
+                            SyncCommands.locks(command.getSync()),
+                            () -> syncs.run(command.getSync(), engine, stream, readVolumes::containsValue));
                 case PREFETCH ->
                     prefetch.run(
                             command.getPrefetch(),
@@ -178,6 +184,14 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
                     .setImageMissing(
                             command.hasPrefetch() && failure instanceof RuntimeFailure cause && !cause.unreachable())
                     .build();
+        }
+    }
+
+    /** A restore deletes no kept copy, but it continues a burst of replacements. */
+    private void restore(VolumeRestore command, EngineVolumes engine, ManagerLink.CommandStream stream)
+            throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
+        try (var _ = KeptExpiry.begin(new KeptVolumes(engine, command.getName()), InstantSource.system())) {
+            backups.restore(command, stream);
         }
     }
 

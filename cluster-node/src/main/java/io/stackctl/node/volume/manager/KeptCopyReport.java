@@ -1,10 +1,10 @@
 package io.stackctl.node.volume.manager;
 
 import io.grpc.StatusException;
-import io.stackctl.backup.VolumeLines;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.volume.sync.KeptVolumes;
 import io.stackctl.standby.OldCopies;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
@@ -18,6 +18,19 @@ import java.util.Map;
  * @param reported for each volume, the volume that keeps its data, followed by those that have expired
  */
 record KeptCopyReport(Publisher publisher, NodeId node, List<String> reported) {
+    /** Tells the client even if the record cannot be stored. */
+    void storeAndReport(ControlLoop loop, ClientProgress client) throws StatusException, InterruptedException {
+        try {
+            store(loop);
+        } finally {
+            report(client);
+        }
+    }
+
+    static void reportDeleted(String name, ClientProgress client) throws StatusException, InterruptedException {
+        client.reportStep("Deleted " + name + ", which an earlier replacement had kept");
+    }
+
     /** Must precede the commit, because the data has its new name even if the commit fails. */
     void store(ControlLoop loop) throws StatusException, InterruptedException {
         List<String> kept = List.copyOf(keptByVolume().values());
@@ -29,7 +42,7 @@ record KeptCopyReport(Publisher publisher, NodeId node, List<String> reported) {
         }
     }
 
-    void report(ClientProgress client) throws StatusException, InterruptedException {
+    private void report(ClientProgress client) throws StatusException, InterruptedException {
         Map<String, String> kept = keptByVolume();
         if (kept.isEmpty()) {
             return;
@@ -46,7 +59,7 @@ record KeptCopyReport(Publisher publisher, NodeId node, List<String> reported) {
         }
         for (String name : reported) {
             if (!kept.containsValue(name)) {
-                client.reportStep("Deleted " + name + ", which an earlier replacement had kept");
+                reportDeleted(name, client);
             }
         }
     }
@@ -54,7 +67,7 @@ record KeptCopyReport(Publisher publisher, NodeId node, List<String> reported) {
     private Map<String, String> keptByVolume() {
         var kept = new LinkedHashMap<String, String>();
         for (String name : reported) {
-            kept.putIfAbsent(name.substring(0, Math.max(0, name.lastIndexOf(VolumeLines.REPLACED_INFIX))), name);
+            kept.putIfAbsent(KeptVolumes.original(name), name);
         }
         return kept;
     }

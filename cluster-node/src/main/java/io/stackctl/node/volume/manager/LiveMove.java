@@ -127,9 +127,7 @@ record LiveMove(
             install.setCopy(copy);
             List<String> kept = nodes.run(
                     to, SyncCommand.newBuilder().addAllVolumes(volumes).setInstall(install), lease);
-            var replaced = new KeptCopyReport(publisher, to, kept);
-            replaced.store(loop);
-            replaced.report(client);
+            new KeptCopyReport(publisher, to, kept).storeAndReport(loop, client);
             lease.commit(VolumeTransfer.movedMessage(target.state(), volumes, from, to), true);
             nodes.confirmHandover(from, volumes);
             return lease.affected();

@@ -1,6 +1,5 @@
 package io.stackctl.node.volume.manager;
 
-import io.stackctl.backup.VolumeLines;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
@@ -166,31 +165,42 @@ public final class VolumeListing {
                 .build();
     }
 
-    /** A copy is redundant only while the volume to which it was handed over still exists. */
+    /** A copy is redundant only while a node reports a current copy that has taken over its writes. */
     private static boolean isRedundant(
             ClusterState state, VolumeNodes.QueryResults results, String name, NodeId node, EngineVolumeMessage found) {
         if (!found.getUnchanged()) {
             return false;
         }
         LocalVolume volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
-        if (KeptVolumes.wasRedundant(Pairs.fromMessages(found.getLabelsList()))) {
-            String original = name.substring(0, Math.max(0, name.lastIndexOf(VolumeLines.REPLACED_INFIX)));
+        Optional<String> keptHandover = KeptVolumes.handover(Pairs.fromMessages(found.getLabelsList()));
+        if (keptHandover.isPresent()) {
             return !volume.isOn(node)
-                    && state.volumes()
-                            .get(original)
-                            .filter(known -> !known.nodes().isEmpty())
-                            .isPresent();
+                    && hasSuccessor(state, results, KeptVolumes.original(name), keptHandover.get(), found);
         }
-        boolean handedOver = found.getHandoverConfirmed()
-                || volume.standby()
-                        .filter(standby -> standby.redundantOn().contains(node.value()))
-                        .isPresent();
-        return handedOver
-                && volume.copies().get(node) == LocalVolume.Copy.RETIRED
-                && volume.nodes().stream()
-                        .anyMatch(current -> results.volumes()
-                                .getOrDefault(current, Collections.emptySortedMap())
-                                .containsKey(name));
+        return volume.copies().get(node) == LocalVolume.Copy.RETIRED
+                && hasSuccessor(state, results, name, found.getHandover(), found);
+    }
+
+    private static boolean hasSuccessor(
+            ClusterState state,
+            VolumeNodes.QueryResults results,
+            String name,
+            String handover,
+            EngineVolumeMessage old) {
+        return state.volumes().get(name).stream()
+                .flatMap(volume -> volume.nodes().stream())
+                .flatMap(node -> Stream.ofNullable(results.volumes().get(node)))
+                .flatMap(found -> Stream.ofNullable(found.get(name)))
+                .filter(current -> !current.getEmpty() || old.getEmpty())
+                .anyMatch(current -> current.getLineageList().contains(handover));
+    }
+
+    /** The names to ask the nodes for. The successor of a kept volume has the original name. */
+    static List<String> namesToQuery(List<String> requested) {
+        return requested.stream()
+                .flatMap(name -> Stream.of(name, KeptVolumes.original(name)))
+                .distinct()
+                .toList();
     }
 
     private static String status(LocalVolume volume, NodeId node) {

@@ -230,7 +230,7 @@ public final class VolumeNodes {
         }
     }
 
-    /** Tells the source of a committed move that its copies are redundant. If that fails, they count as possibly unique. */
+    /** Tells the source of a committed move that its copies were handed over. If that fails, they count as possibly unique. */
     void confirmHandover(NodeId node, List<String> volumes) throws InterruptedException {
         var once = new VolumeNodes(publisher, agents, broker, queries, Duration.ZERO);
         for (String name : volumes) {
@@ -249,6 +249,11 @@ public final class VolumeNodes {
 
     boolean keepsReplacedData(NodeId node, AbortCheck abortCheck) throws StatusException, InterruptedException {
         return Feature.KEPT_COPIES.existsIn(
+                session(node, hostname(node), abortCheck).maxLogFormat());
+    }
+
+    boolean reportsRoom(NodeId node, AbortCheck abortCheck) throws StatusException, InterruptedException {
+        return Feature.COPY_LINEAGE.existsIn(
                 session(node, hostname(node), abortCheck).maxLogFormat());
     }
 

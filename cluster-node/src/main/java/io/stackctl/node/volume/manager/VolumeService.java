@@ -72,7 +72,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase implements 
     public void listVolumes(ListVolumesRequest request, StreamObserver<ListVolumesReply> observer) {
         Replies.respond(observer, () -> {
             var results = nodes.queryAllNodes(VolumeQuery.newBuilder()
-                    .addAllNames(request.getNamesList())
+                    .addAllNames(VolumeListing.namesToQuery(request.getNamesList()))
                     .setSizes(request.getSizes())
                     .build());
             var state = publisher.state();

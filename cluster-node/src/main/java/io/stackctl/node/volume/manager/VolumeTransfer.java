@@ -20,6 +20,7 @@ import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.ExecEndOfInput;
 import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.MoveVolumeRequest;
 import io.stackctl.wire.proto.SyncInstall;
 import io.stackctl.wire.proto.VolumeCommand;
@@ -359,11 +360,13 @@ record VolumeTransfer(
                 }
                 var writer = nodes.open(to, VolumeCommand.newBuilder().setWrite(write), lease);
                 writers.add(writer);
+                reportRoom(write, writer);
                 if (write.hasSender()) {
                     // Wait until the target reports that it is ready for the source's connection.
                     var _ = writer.next();
                 }
-                verify(name, send(read, original.getSize(), from, writer, lease), writer);
+                ExecOutput sent = send(read, original.getSize(), from, writer, lease);
+                verify(name, sent.getDigest(), sent.getLineageList(), writer);
             }
             activate(writers, to, lease);
             lease.commit(movedMessage(state, volumes, from, to), true);
@@ -385,9 +388,9 @@ record VolumeTransfer(
 
     /**
      * Runs the read command on the source node. If the source cannot reach the target, it sends the data to the leader,
-     * which relays it.
+     * which relays it. Returns the message with the digest.
      */
-    private VolumeDigest send(VolumeRead.Builder read, long size, NodeId from, NodeCall writer, AbortCheck abortCheck)
+    private ExecOutput send(VolumeRead.Builder read, long size, NodeId from, NodeCall writer, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
         AbortCheck combinedCheck = () -> {
             abortCheck.check();
@@ -410,7 +413,7 @@ record VolumeTransfer(
                 client.reportCopied(relayed + output.getCopied(), size);
             }
             reader.finish();
-            return output.getDigest();
+            return output;
         }
     }
 
@@ -446,21 +449,33 @@ record VolumeTransfer(
             lease.begin(Optional.empty(), target.nonEmptyVolumes());
             client.reportStep("Writing " + name + " on " + target.hostname());
             try (var writer = nodes.open(to, VolumeCommand.newBuilder().setWrite(write), lease)) {
+                reportRoom(write, writer);
                 long bytes = 0;
                 for (; !part.hasDigest(); part = parts.next(lease)) {
                     writer.send(ExecInput.newBuilder().setInput(part.getData()));
                     bytes += part.getData().size();
                     client.reportCopied(bytes, 0);
                 }
-                verify(name, part.getDigest(), writer);
+                verify(name, part.getDigest(), List.of(), writer);
                 activate(List.of(writer), to, lease);
             }
             lease.commit("Imported " + name + " on node " + target.hostname(), start.getDetach());
         }
     }
 
-    private void verify(String name, VolumeDigest sent, NodeCall writer) throws StatusException, InterruptedException {
-        writer.send(ExecInput.newBuilder().setEnd(ExecEndOfInput.getDefaultInstance()));
+    /** Names the copies that the node deleted to make room. This precedes the data, because the transfer may fail. */
+    private void reportRoom(VolumeWrite.Builder write, NodeCall writer) throws StatusException, InterruptedException {
+        if (!write.getReportsRoom()) {
+            return;
+        }
+        for (var output = writer.next(); output.hasVolume(); output = writer.next()) {
+            KeptCopyReport.reportDeleted(output.getVolume().getName(), client);
+        }
+    }
+
+    private void verify(String name, VolumeDigest sent, List<String> lineage, NodeCall writer)
+            throws StatusException, InterruptedException {
+        writer.send(ExecInput.newBuilder().setEnd(ExecEndOfInput.newBuilder().addAllLineage(lineage)));
         client.reportStep("Verifying " + name);
         var output = writer.next();
         while (!output.hasDigest()) {
@@ -487,6 +502,7 @@ record VolumeTransfer(
         String name = write.getName();
         ClusterState state = target.state();
         write.setKeep(!target.isIncomplete(name))
+                .setReportsRoom(nodes.reportsRoom(target.node(), client))
                 .setReplacesCurrent(state.volumes()
                         .get(name)
                         .filter(known -> known.copies().containsKey(target.node()))
@@ -503,13 +519,10 @@ record VolumeTransfer(
     private void activate(List<NodeCall> writers, NodeId to, TransferLease lease)
             throws StatusException, InterruptedException {
         lease.renew();
+        // One at a time, so that no volume's failure hides what was deleted for another.
         for (var writer : writers) {
             writer.send(ExecInput.newBuilder().setActivate(true));
-        }
-        for (var writer : writers) {
-            var replaced = new KeptCopyReport(publisher, to, writer.finishWithNames());
-            replaced.store(loop);
-            replaced.report(client);
+            new KeptCopyReport(publisher, to, writer.finishWithNames()).storeAndReport(loop, client);
         }
     }
 }

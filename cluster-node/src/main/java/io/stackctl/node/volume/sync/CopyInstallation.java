@@ -15,18 +15,25 @@ import io.stackctl.wire.proto.SyncSeal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Makes a synced copy the data of the engine's volumes. Each step renames the sealed directory, so a repeated
  * installation finds out from that directory's place how far an earlier one came.
  */
-public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall command) {
+public record CopyInstallation(
+        SyncStore store, UsedVolumes used, SyncInstall command, InstantSource clock, Predicate<String> isBeingRead) {
     /** {@code keptName}: the volume for the data that the copy replaces. {@code location}: where the copy is now. */
-    private record Member(String name, String keptName, SyncedCopy copy, SyncOffer offer, Path location) {}
+    private record Member(String name, String keptName, SyncedCopy copy, SyncOffer offer, Path location) {
+        Lineage lineage() {
+            return new Lineage(offer.getLineageList());
+        }
+    }
 
     /** Changes nothing unless the copy is intact for all volumes. Returns the volumes that keep the replaced data, each followed by those that have expired. */
     public List<String> run(List<String> volumes) throws IOException, RuntimeFailure, InterruptedException {
@@ -35,19 +42,32 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
             members.add(verify(name));
         }
         return SupervisedWork.callUninterruptibly(() -> {
-            var kept = new ArrayList<String>();
             for (Member member : members) {
                 install(member);
                 used.recordAsOriginal(member.name());
+            }
+            // Nothing expires before all volumes are installed, because a failure reports no names.
+            var kept = new ArrayList<String>();
+            for (Member member : members) {
                 if (store.engine().find(member.keptName()).isPresent()) {
                     kept.add(member.keptName());
-                    if (command.getExpire()) {
-                        kept.addAll(new KeptVolumes(store.engine(), member.name()).expireAllBut(member.keptName()));
-                    }
+                    kept.addAll(expire(member));
                 }
             }
             return kept;
         });
+    }
+
+    private List<String> expire(Member member) throws InterruptedException {
+        if (!command.getExpire()) {
+            return List.of();
+        }
+        try (var expiry = KeptExpiry.begin(new KeptVolumes(store.engine(), member.name()), clock)) {
+            return expiry.expire(isBeingRead.or(member.keptName()::equals));
+        } catch (RuntimeFailure _) {
+            // The copies expire with the next replacement instead.
+            return List.of();
+        }
     }
 
     private Member verify(String name) throws IOException, RuntimeFailure, InterruptedException {
@@ -89,6 +109,11 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
         }
         var labels = Pairs.fromMessages(member.offer().getLabelsList());
         var target = VolumeDirectory.of(engine.ensure(member.name(), labels, Map.of()));
+        activate(member, target);
+        member.lineage().recordFor(target.path());
+    }
+
+    private void activate(Member member, VolumeDirectory target) throws IOException, RuntimeFailure {
         if (!member.location().equals(member.copy().data())) {
             finishInterrupted(member.location(), target);
             return;
@@ -99,7 +124,7 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
             staged.activate(target);
             return;
         }
-        new KeptVolumes(engine, member.name()).replace(staged, member.keptName(), /* isCurrent= */ false);
+        new KeptVolumes(store.engine(), member.name()).replaceOldCopy(staged, member.keptName());
     }
 
     private boolean mayDelete(Member member, VolumeDirectory present) {
@@ -108,6 +133,10 @@ public record CopyInstallation(SyncStore store, UsedVolumes used, SyncInstall co
         }
         return command.getReplaceList().contains(member.name())
                 || (command.getRedundantList().contains(member.name())
+                        && HandoverMarker.fingerprint(present.path())
+                                .filter(member.lineage()::includes)
+                                .isPresent()
+                        && !member.offer().getEmpty()
                         && HandoverMarker.isUnchangedSinceHandover(present.path()));
     }
 

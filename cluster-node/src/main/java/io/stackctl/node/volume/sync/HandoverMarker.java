@@ -31,8 +31,7 @@ public final class HandoverMarker {
             Files.deleteIfExists(data.resolveSibling(NAME));
             Files.deleteIfExists(data.resolveSibling(CONFIRMATION));
             Files.writeString(
-                    data.resolveSibling(NAME),
-                    fingerprint(data, Optional.empty()).orElseThrow());
+                    data.resolveSibling(NAME), measure(data, Optional.empty()).orElseThrow());
         } catch (IOException | UncheckedIOException _) {
             // A full disk must not prevent a move. Without the marker, the old copy is kept.
         }
@@ -45,6 +44,20 @@ public final class HandoverMarker {
 
     public static boolean isConfirmed(Path data) {
         return Files.exists(data.resolveSibling(CONFIRMATION));
+    }
+
+    /** Identifies the state of the files at the handover, in the {@link Lineage} of the copy that took them over. */
+    public static Optional<String> fingerprint(Path data) {
+        try {
+            return Optional.of(Files.readString(data.resolveSibling(NAME))).filter(text -> !text.isEmpty());
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The {@link #fingerprint}, if its move was committed and no file has changed since. */
+    public static Optional<String> completedHandover(Path data) {
+        return isConfirmed(data) && hasSameFiles(data) ? fingerprint(data) : Optional.empty();
     }
 
     /** Also false if a file changed in the marker's clock tick, in which a second change would leave no trace. */
@@ -62,14 +75,14 @@ public final class HandoverMarker {
             String recorded = Files.readString(marker);
             Optional<FileTime> limit =
                     requireOlder ? Optional.of((FileTime) Files.getAttribute(marker, "unix:ctime")) : Optional.empty();
-            return fingerprint(data, limit).filter(recorded::equals).isPresent();
+            return measure(data, limit).filter(recorded::equals).isPresent();
         } catch (IOException | UncheckedIOException _) {
             return false;
         }
     }
 
     /** Independent of the order of the entries. Empty if one of them has changed at or after {@code limit}. */
-    private static Optional<String> fingerprint(Path data, Optional<FileTime> limit) throws IOException {
+    private static Optional<String> measure(Path data, Optional<FileTime> limit) throws IOException {
         long count = 0;
         long sum = 0;
         try (Stream<Path> entries = Files.walk(data)) {

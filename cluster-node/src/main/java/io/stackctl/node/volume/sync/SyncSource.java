@@ -70,7 +70,10 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
                     var _ = tunnel.receive();
                 } else {
                     sendVolume(
-                            mirror, offer(name, mirror, Objects.requireNonNull(summaries.get(name))), command, tunnel);
+                            mirror,
+                            offer(name, mirror, Objects.requireNonNull(summaries.get(name)), pass),
+                            command,
+                            tunnel);
                 }
             }
             requireStoppedIfFinal(volumes, pass);
@@ -149,12 +152,16 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
         return set.finish();
     }
 
-    private SyncOffer offer(String name, Mirror mirror, MirrorSummary summary) throws IOException, RuntimeFailure {
+    private SyncOffer offer(String name, Mirror mirror, MirrorSummary summary, SyncSend.Pass pass)
+            throws IOException, RuntimeFailure {
         Optional<EngineVolumes.Volume> volume = engine.find(name);
         if (volume.isEmpty() || mirror.isSourceGone()) {
             throw new IOException("volume " + name + " was removed or replaced during the copy");
         }
+        Path data = SyncStore.plainDirectory(volume.get());
+        Lineage lineage = pass == SyncSend.Pass.FINAL ? Lineage.ofSuccessor(data) : Lineage.of(data);
         return SyncOffer.newBuilder()
+                .addAllLineage(lineage.sources())
                 .addAllLabels(Pairs.toMessages(volume.get().labels()))
                 .setTree(summary.digest())
                 .setDiskBytes(summary.diskBytes())
@@ -162,7 +169,7 @@ public record SyncSource(ContainerRuntime runtime, EngineVolumes engine, UsedVol
                 .setHoles(summary.sparse())
                 .setChecksums(true)
                 .setEmpty(new VolumeDirectory(mirror.directory()).isEmpty())
-                .setIdentity(Mirror.lastingIdentity(SyncStore.plainDirectory(volume.get())))
+                .setIdentity(Mirror.lastingIdentity(data))
                 .build();
     }
 

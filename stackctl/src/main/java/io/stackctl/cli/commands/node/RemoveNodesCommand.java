@@ -41,10 +41,10 @@ public final class RemoveNodesCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             for (var node : nodes) {
                 try {
-                    var warning = new StrandedVolumes(client, node).removalWarning();
+                    var warnings = new StrandedVolumes(client, node).removalWarnings();
                     client.swarm().remove(node, force);
                     context.printLine(node);
-                    warning.ifPresent(text -> context.printNotice("WARNING: " + text));
+                    warnings.forEach(text -> context.printNotice("WARNING: " + text));
                 } catch (ClusterException refused) {
                     failures.add(refused.getMessage());
                 }

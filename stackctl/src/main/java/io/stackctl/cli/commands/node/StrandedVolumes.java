@@ -6,9 +6,9 @@ import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cli.framework.NodeNames;
 import io.stackctl.cluster.Node;
 import io.stackctl.standby.OnlyCopies;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /** Warns of the volumes whose only copy is on a node that is being retired. */
 final class StrandedVolumes {
@@ -25,35 +25,74 @@ final class StrandedVolumes {
         var nodes = client.nodes();
         boolean hasTarget = nodes.nodes().stream()
                 .anyMatch(other -> isReady(other) && other.availability() == Node.Availability.ACTIVE);
-        return warning(
-                NodeNames.find(nodes, name).only(),
-                (node, volumes) -> OnlyCopies.describe(hostname(node), names(volumes))
-                        + ". A drain does not move data, and the tasks that need it wait for this node"
-                        + (advises && hasTarget && isReady(node) ? moveAdvice(volumes) : ""));
+        Check check = (node, all) -> {
+            List<VolumeState> volumes = withOnlyCopyOn(node, all);
+            return volumes.isEmpty()
+                    ? List.of()
+                    : List.of(OnlyCopies.describe(hostname(node), names(volumes))
+                            + ". A drain does not move data, and the tasks that need it wait for this node"
+                            + (advises && hasTarget && isReady(node) ? moveAdvice(volumes) : ""));
+        };
+        return warnings(NodeNames.find(nodes, name).only(), check).stream().findFirst();
     }
 
     /** Must be called before the removal. */
-    Optional<String> removalWarning() throws ClusterException, InterruptedException {
-        return warning(
-                NodeNames.find(client.nodes(), name).only(),
-                (node, volumes) -> OnlyCopies.removalWarning(hostname(node), names(volumes)));
+    List<String> removalWarnings() throws ClusterException, InterruptedException {
+        Optional<Node> node = NodeNames.find(client.nodes(), name).only();
+        return warnings(node, (found, all) -> {
+            var warnings = new ArrayList<String>();
+            List<VolumeState> stranded = withOnlyCopyOn(found, all);
+            if (!stranded.isEmpty()) {
+                warnings.add(OnlyCopies.removalWarning(hostname(found), names(stranded)));
+            }
+            List<String> old = possiblyUniqueOldCopies(found, all);
+            if (!old.isEmpty()) {
+                warnings.add(OnlyCopies.oldCopiesWarning(hostname(found), old));
+            }
+            return warnings;
+        });
     }
 
-    private Optional<String> warning(Optional<Node> node, BiFunction<Node, List<VolumeState>, String> text)
-            throws InterruptedException {
+    /** Only a listing with sizes shows that a copy is redundant. It is slow, and needs the node to respond. */
+    private List<String> possiblyUniqueOldCopies(Node node, List<VolumeState> all)
+            throws ClusterException, InterruptedException {
+        List<String> old = withUnprovenOldCopyOn(node, all);
+        return old.isEmpty() || !isReady(node)
+                ? old
+                : withUnprovenOldCopyOn(node, client.volumes().list(old, true).volumes());
+    }
+
+    private static List<String> withUnprovenOldCopyOn(Node node, List<VolumeState> volumes) {
+        return volumes.stream()
+                .filter(volume -> volume.copies().stream()
+                        .filter(copy -> copy.nodeId().equals(node.id().value()))
+                        .anyMatch(copy -> volume.isLeftover(copy) && !copy.redundant()))
+                .map(VolumeState::name)
+                .toList();
+    }
+
+    private static List<VolumeState> withOnlyCopyOn(Node node, List<VolumeState> all) {
+        return all.stream()
+                .filter(volume -> !hasStandbyOfCurrentData(volume) && hasDataOn(volume, node))
+                .toList();
+    }
+
+    private interface Check {
+        List<String> warnings(Node node, List<VolumeState> all) throws ClusterException, InterruptedException;
+    }
+
+    private List<String> warnings(Optional<Node> node, Check check) throws InterruptedException {
         if (node.isEmpty()) {
-            return Optional.empty();
+            return List.of();
         }
         try {
-            List<VolumeState> volumes = client.volumes().list(List.of(), false).volumes().stream()
-                    .filter(volume -> !hasStandbyOfCurrentData(volume) && hasDataOn(volume, node.get()))
-                    .toList();
-            return volumes.isEmpty() ? Optional.empty() : Optional.of(text.apply(node.get(), volumes));
+            return check.warnings(
+                    node.get(), client.volumes().list(List.of(), false).volumes());
         } catch (ClusterException failure) {
             // A manager that does not support the call does not keep tasks with their volumes.
             return failure.reason() == ClusterException.Reason.UNSUPPORTED
-                    ? Optional.empty()
-                    : Optional.of("cannot tell whether node " + name + " has the only copy of a volume: "
+                    ? List.of()
+                    : List.of("cannot tell whether node " + name + " has the only copy of a volume: "
                             + failure.getMessage());
         }
     }

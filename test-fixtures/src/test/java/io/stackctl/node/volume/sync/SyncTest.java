@@ -34,6 +34,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -367,13 +368,17 @@ class SyncTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anOldCopyIsDeletedOnlyIfNothingHasChangedItSinceItsHandover(boolean changed) throws Exception {
+    @CsvSource({"false, true", "true, true", "false, false"})
+    void anOldCopyIsDeletedOnlyIfItsSuccessorReturnsAndNothingHasChangedIt(boolean changed, boolean fromSuccessor)
+            throws Exception {
         write(target, "old");
         Await.until("the handover is later than the last write", () -> {
             HandoverMarker.write(data(target));
             return HandoverMarker.isUnchangedSinceHandover(data(target));
         });
+        if (fromSuccessor) {
+            Lineage.ofSuccessor(data(target)).recordFor(data(source));
+        }
         if (changed) {
             shell(target, "printf new >rows; touch -d 2001-01-01 rows");
         }
@@ -382,9 +387,15 @@ class SyncTest {
 
         var command =
                 SyncInstall.newBuilder().setCopy("1").addAllRedundant(GROUP).build();
-        List<String> kept = new CopyInstallation(store, UsedVolumes.NONE, command).run(GROUP);
+        List<String> kept =
+                new CopyInstallation(store, UsedVolumes.NONE, command, InstantSource.system(), _ -> false).run(GROUP);
 
-        assertThat(kept).map(target::read).isEqualTo(changed ? List.of("new", "old") : List.of("old"));
+        assertThat(kept.stream().filter(name -> name.startsWith("data.")))
+                .map(target::read)
+                .isEqualTo(changed ? List.of("new") : fromSuccessor ? List.of() : List.of("old"));
+        assertThat(kept.stream().filter(name -> name.startsWith("logs.")))
+                .map(target::read)
+                .containsExactly("old");
         assertRows("one");
     }
 
@@ -696,7 +707,9 @@ class SyncTest {
         return new CopyInstallation(
                         from,
                         UsedVolumes.NONE,
-                        SyncInstall.newBuilder().setCopy(id).build())
+                        SyncInstall.newBuilder().setCopy(id).build(),
+                        InstantSource.system(),
+                        _ -> false)
                 .run(GROUP);
     }
 
