@@ -338,6 +338,28 @@
       </build>
     </profile>
     <profile>
+      <!-- Lists each module's libraries and their licenses in target/sbom.json, from which the packages get their SBOMs and license texts. -->
+      <id>sbom</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <executions><execution><phase>package</phase><goals><goal>makeBom</goal></goals></execution></executions>
+            <configuration>
+              <outputFormat>json</outputFormat>
+              <outputName>sbom</outputName>
+              <includeTestScope>false</includeTestScope>
+              <includeProvidedScope>false</includeProvidedScope>
+              <includeBomSerialNumber>false</includeBomSerialNumber>
+              <includeLicenseText>true</includeLicenseText>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- For the edit-compile loop: no Error Prone and no format check. Run ./verify build before merging. -->
       <id>quick</id>
       <properties><spotless.check.skip>true</spotless.check.skip></properties>

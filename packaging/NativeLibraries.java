@@ -14,16 +14,21 @@ final class NativeLibraries {
     private NativeLibraries() {}
 
     public static void main(String[] arguments) throws IOException {
-        var library = arguments[0].equals("aarch64") ? "librocksdbjni-linux-aarch64.so" : "librocksdbjni-linux64.so";
-        var folder = Files.createDirectories(Path.of(arguments[2]));
-        try (var jars = Files.newDirectoryStream(Path.of(arguments[1]), "rocksdbjni-*.jar")) {
+        extract(arguments[0], Path.of(arguments[1]), Path.of(arguments[2]));
+    }
+
+    static void extract(String machine, Path libraries, Path folder) throws IOException {
+        boolean isArm = machine.equals("aarch64");
+        var library = isArm ? "librocksdbjni-linux-aarch64.so" : "librocksdbjni-linux64.so";
+        Files.createDirectories(folder);
+        try (var jars = Files.newDirectoryStream(libraries, "rocksdbjni-*.jar")) {
             for (var jar : jars) {
-                take(jar, library, folder.resolve(jar.getFileName().toString().replace(".jar", ".so")));
+                take(jar, library, folder.resolve(jar.getFileName().toString().replace(".jar", isArm ? "-aarch64.so" : "-amd64.so")));
             }
         }
-        var platform = arguments[0].equals("aarch64") ? "aarch_64" : "x86_64";
+        var platform = isArm ? "aarch_64" : "x86_64";
         var epoll = "libnetty_transport_native_epoll_" + platform + ".so";
-        try (var jars = Files.newDirectoryStream(Path.of(arguments[1]), "netty-transport-native-epoll-*-" + platform + ".jar")) {
+        try (var jars = Files.newDirectoryStream(libraries, "netty-transport-native-epoll-*-" + platform + ".jar")) {
             for (var jar : jars) {
                 take(jar, "META-INF/native/" + epoll, folder.resolve(epoll));
             }

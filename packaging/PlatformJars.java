@@ -2,6 +2,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -16,12 +17,15 @@ final class PlatformJars {
     private PlatformJars() {}
 
     public static void main(String[] arguments) throws IOException {
-        var machine = arguments[0];
-        try (var jars = Files.newDirectoryStream(Path.of(arguments[1]), "*.jar")) {
+        keepOnly(List.of(arguments[0]), Path.of(arguments[1]));
+    }
+
+    static void keepOnly(List<String> machines, Path libraries) throws IOException {
+        try (var jars = Files.newDirectoryStream(libraries, "*.jar")) {
             for (var jar : jars) {
                 var name = jar.getFileName().toString();
                 if (name.matches(".*-linux-(x86_64|aarch_64|riscv64)\\.jar")
-                        && !name.replace("aarch_64", "aarch64").contains(machine)) {
+                        && machines.stream().noneMatch(name.replace("aarch_64", "aarch64")::contains)) {
                     Files.delete(jar);
                 } else if (name.startsWith("rocksdbjni-")) {
                     withoutLibraries(jar);

@@ -22,7 +22,11 @@ final class UnsignedJars {
     private UnsignedJars() {}
 
     public static void main(String[] arguments) throws IOException {
-        try (var jars = Files.newDirectoryStream(Path.of(arguments[0]), "*.jar")) {
+        removeSignatures(Path.of(arguments[0]));
+    }
+
+    static void removeSignatures(Path directory) throws IOException {
+        try (var jars = Files.newDirectoryStream(directory, "*.jar")) {
             for (var jar : jars) {
                 if (isSigned(jar)) {
                     removeSignature(jar);

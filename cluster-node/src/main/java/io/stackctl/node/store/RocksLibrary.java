@@ -27,7 +27,7 @@ final class RocksLibrary {
     }
 
     /**
-     * Returns the path where {@code packaging/NativeLibraries.java} puts the library. The name includes the version.
+     * Returns the path where {@code packaging/NativeLibraries.java} puts the library. The name includes the version and the architecture.
      */
     private static Path installedPath() {
         try {
@@ -36,7 +36,7 @@ final class RocksLibrary {
                     .getCodeSource()
                     .getLocation()
                     .toURI());
-            var name = String.valueOf(jar.getFileName()).replace(".jar", ".so");
+            var name = String.valueOf(jar.getFileName()).replace(".jar", "-" + System.getProperty("os.arch") + ".so");
             return jar.resolveSibling("..").resolve("native").resolve(name);
         } catch (URISyntaxException impossible) {
             throw new IllegalStateException(impossible);
