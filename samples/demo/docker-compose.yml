@@ -1,8 +1,8 @@
 # Two web servers behind nginx, a counter in redis, and an external secret.
-#
-#   samples/demo/images                                                  # build the three images
-#   echo supersecretpassword | stackctl secret create db_password -      # create the secret
-#   stackctl deploy --resolve-image never -c samples/demo/docker-compose.yml demo      # the images are in no registry
+# These commands build the three images, which are in no registry, create the secret, and deploy the stack:
+#   samples/demo/images
+#   echo supersecretpassword | stackctl secret create db_password -
+#   stackctl deploy --resolve-image never -c samples/demo/docker-compose.yml demo
 #   curl http://127.0.0.1:8000/
 
 version: "3.8"

@@ -28,6 +28,9 @@ record Document(String path, String text) {
     /** A fenced code block, with the offset of its code in the document. */
     record Block(String language, int offset, String code) {}
 
+    /** A line of shell code with its continuation lines, and its offset in the document. */
+    record Line(int offset, String text, boolean showsError) {}
+
     /** An {@code inline} command is part of a sentence, and may omit required arguments. */
     record Command(String location, List<String> arguments, boolean inline) {}
 
@@ -62,18 +65,25 @@ record Document(String path, String text) {
                 .toList();
     }
 
-    List<Command> commands() {
-        List<Command> commands = new ArrayList<>();
+    /** Returns the lines of shell blocks, and the lines of other blocks that start with a prompt. */
+    List<Line> shellLines() {
+        List<Line> lines = new ArrayList<>();
         for (Block block : blocks()) {
             Matcher line = CONTINUED_LINE.matcher(block.code());
             while (line.find()) {
                 if (block.language().equals("sh")
                         || PROMPT.matcher(line.group()).find()) {
                     boolean showsError = block.code().startsWith("\nerror[", line.end());
-                    commands.addAll(commandsIn(line.group(), block.offset() + line.start(), showsError));
+                    lines.add(new Line(block.offset() + line.start(), line.group(), showsError));
                 }
             }
         }
+        return lines;
+    }
+
+    List<Command> commands() {
+        List<Command> commands = new ArrayList<>();
+        shellLines().forEach(line -> commands.addAll(commandsIn(line.text(), line.offset(), line.showsError())));
         Matcher code = INLINE_CODE.matcher(blank(BLOCK, text));
         while (code.find()) {
             String line = SHORT_FORM.matcher(code.group(1)).lookingAt() ? "stackctl " + code.group(1) : code.group(1);

@@ -15,10 +15,11 @@ import picocli.CommandLine.Parameters;
         description = "Generate a shell completion script",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  stackctl completion fish | source     # in ~/.config/fish/config.fish",
-            "  source <(stackctl completion bash)    # in ~/.bashrc",
+            "  stackctl completion fish | source",
+            "  source <(stackctl completion bash)",
             "",
-            "For zsh, source the script after compinit. The packages install completion for all three "
+            "Add the example for your shell to ~/.config/fish/config.fish or ~/.bashrc. "
+                    + "For zsh, source the script after compinit. The packages install completion for all three "
                     + "shells. Stack, service and node names are completed from the cluster."
         })
 public final class CompletionCommand implements Callable<Integer> {
