@@ -6,23 +6,56 @@
 # all jars.
 runtime_modules=java.base,java.logging,java.management,java.naming,java.security.jgss,java.sql,jdk.httpserver,jdk.jfr,jdk.management,jdk.net,jdk.unsupported
 
+# is_clone: whether git can read a commit here.
+is_clone() {
+  [ -e .git ] && git rev-parse --verify HEAD >/dev/null 2>&1
+}
+
+# source_files [ACTION...]: runs find on the files of the source, without build output.
+source_files() {
+  find . \( -name .git -o -path ./dist -o -name target ! -path '*/src/*' \) -prune -o ! -type d "$@"
+}
+
+# archive_fact NAME: what `git archive` wrote into packaging/commit. Prints nothing in a copy that it did not make.
+archive_fact() {
+  sed -n "s/^$1=\([0-9a-z][-0-9a-z.]*\)\$/\1/p" packaging/commit
+}
+
 # Seconds; the date of everything in the tree. Java compares the date of a jar with that in the cache of its classes, and archives have no
-# fractions of seconds.
+# fractions of seconds. Where the commit is unknown, the newest file stands in for it.
 commit_time() {
-  git log -1 --format=%ct
+  if is_clone; then
+    git log -1 --format=%ct
+  elif [ -n "$(archive_fact time)" ]; then
+    archive_fact time
+  elif stat -c %Y . >/dev/null 2>&1; then
+    source_files -exec stat -c %Y {} + | sort -n | tail -n 1
+  else
+    source_files -exec stat -f %m {} + | sort -n | tail -n 1
+  fi
+}
+
+# utc_time SECONDS FORMAT: with the date of GNU or of BSD.
+utc_time() {
+  date -u -r "$1" "+$2" 2>/dev/null || date -u -d "@$1" "+$2"
 }
 
 # The version of the build. One between releases is followed by its commit's time and name, so that a later one counts as newer.
 package_version() {
   tree_version=$(sed -n 's/.*<revision>\(.*\)<\/revision>.*/\1/p' pom.xml)
-  tree_build=$(date -u -d "@$(commit_time)" +%Y%m%d%H%M%S).$(git rev-parse HEAD | cut -c 1-12)
-  if [ -n "$(git tag --points-at HEAD --list "v$tree_version")" ]; then
-    echo "$tree_version"
-  elif [ -n "$(git tag --merged HEAD --list "v$tree_version")" ]; then
-    echo "$tree_version+$tree_build"
+  if is_clone; then
+    tree_commit=$(git rev-parse HEAD)
+    tree_release=$(git describe --tags --match "v$tree_version" 2>/dev/null || true)
   else
-    echo "$tree_version~$tree_build"
+    tree_commit=$(archive_fact commit)
+    tree_release=$(archive_fact release)
   fi
+  tree_build=$(utc_time "$(commit_time)" %Y%m%d%H%M%S).$(printf %.12s "${tree_commit:-000000000000}")
+  case $tree_release in
+    "v$tree_version") echo "$tree_version" ;;
+    "v$tree_version"-[0-9]*-g*) echo "$tree_version+$tree_build" ;;
+    *) echo "$tree_version~$tree_build" ;;
+  esac
 }
 
 package_architecture() {
@@ -33,22 +66,32 @@ package_architecture() {
   esac
 }
 
-# enter_commit FOLDER: goes on in a new clone there, so that neither edits, nor jars of earlier builds, nor the caller's settings get into the tree.
-enter_commit() {
-  [ -e .git ] || { echo "this command builds from a commit, and $PWD is not a git clone: clone the repository, or use ./quickstart" >&2; return 1; }
-  has_program git || install_packages "the build" git
-  has_program objcopy || install_packages "jlink" binutils
-  [ -z "$(git status --porcelain)" ] || echo "warning: uncommitted changes are not included" >&2
+# enter_source FOLDER: goes on in a copy there, so that neither jars of earlier builds nor the caller's settings get into the tree. Of a clone,
+# it copies the last commit. Sets $version and $source_time.
+enter_source() {
   umask 022
-  export TZ=UTC LC_ALL=C.UTF-8
-  git clone -q -c advice.detachedHead=false -c core.autocrlf=false . "$1"
-  cd "$1"
+  export TZ=UTC
+  [ "$(uname -s)" != Linux ] || export LC_ALL=C.UTF-8
+  version=$(package_version)
+  source_time=$(utc_time "$(commit_time)" %Y%m%d%H%M.%S)
+  if is_clone; then
+    [ -z "$(git status --porcelain)" ] || echo "warning: uncommitted changes are not included" >&2
+    git clone -q -c advice.detachedHead=false -c core.autocrlf=false . "$1"
+    cd "$1"
+  else
+    mkdir "$1"
+    source_files -print > "$1.files"
+    COPYFILE_DISABLE=1 tar -cf "$1.tar" -T "$1.files"
+    cd "$1"
+    tar -xof "$1.tar"
+    [ -z "$(archive_fact commit)" ] || echo "git.commit.id.describe=$(archive_fact commit)" >> packaging/source-archive/stackctl.properties
+  fi
   . packaging/tree.sh
 }
 
 build_jars() {
   echo "==> building"
-  mvn -B -q -Pquick -T 1C -Dstyle.color=never -Dmaven.test.skip=true \
+  mvn -B -q -Pquick,sbom -T 1C -Dstyle.color=never -Dmaven.test.skip=true \
     -pl stackctl,cluster-node -am package
 }
 
@@ -56,6 +99,29 @@ build_jars() {
 completion() {
   mkdir -p "${2%/*}"
   cp "stackctl/src/main/resources/io/stackctl/cli/completion/$1" "$2"
+}
+
+# write_manual TREE: the help texts, manual pages and completion scripts of the CLI.
+write_manual() {
+  "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$1/jars/stackctl-launcher.jar" io.stackctl.cli.Manual \
+    "$1/help" "$1/share/man/man1"
+  gzip -9n "$1"/share/man/man1/*
+  completion stackctl.bash "$1/share/bash-completion/completions/stackctl"
+  completion _stackctl "$1/share/zsh/site-functions/_stackctl"
+  completion stackctl.fish "$1/share/fish/vendor_completions.d/stackctl.fish"
+}
+
+# carry_server_package TREE: adds the package that the CLI installs on servers.
+carry_server_package() {
+  mkdir -p "$1/server"
+  echo "==> building the package for servers"
+  "$JAVA_HOME/bin/java" packaging/ServerPackage.java "$version" "$1/server/stackctl_${version}_all.deb"
+}
+
+# seal TREE: gives all files the modes and the date of a release. The launchers are the only files with a mode of their own.
+seal() {
+  chmod -R u=rwX,go=rX "$1"
+  find "$1" -exec touch -h -t "$source_time" {} +
 }
 
 # missing_caches TREE: the names of what the launchers look for and the training has not made.
@@ -74,7 +140,10 @@ tell_missing_caches() {
 
 # make_runtime MODULES TREE
 make_runtime() {
-  "$JAVA_HOME/bin/jlink" --add-modules "$1" --strip-debug --no-header-files --no-man-pages --output "$2/runtime"
+  # jlink needs objcopy to strip native libraries.
+  tree_strip=--strip-java-debug-attributes
+  ! command -v objcopy >/dev/null 2>&1 || tree_strip=--strip-debug
+  "$JAVA_HOME/bin/jlink" --add-modules "$1" "$tree_strip" --no-header-files --no-man-pages --output "$2/runtime"
   # Each command that opens a socket reads this file, nearly all of which is comments. Java looks in all jars for providers that it names and this
   # runtime lacks, and on the way makes those of BouncyCastle, which takes a daemon 0.15 s.
   awk '
@@ -106,25 +175,20 @@ make_tree() {
   echo "==> creating a minimal Java runtime from the $(du -sh "$JAVA_HOME" | cut -f 1) JDK"
   make_runtime "$runtime_modules" "$tree"
 
-  "$tree/runtime/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$tree/jars/stackctl-launcher.jar" io.stackctl.cli.Manual \
-    "$tree/help" "$tree/share/man/man1"
+  write_manual "$tree"
   mkdir "$tree/share/man/man8"
   daemon_help=$("$tree/bin/stackd" --help)
   printf '%s\n' "$daemon_help" | awk -f packaging/daemon-page.awk > "$tree/share/man/man8/stackd.8"
-  gzip -9n "$tree"/share/man/man?/*
-  completion stackctl.bash "$tree/share/bash-completion/completions/stackctl"
-  completion _stackctl "$tree/share/zsh/site-functions/_stackctl"
-  completion stackctl.fish "$tree/share/fish/vendor_completions.d/stackctl.fish"
+  gzip -9n "$tree/share/man/man8/stackd.8"
 
   cp -r packaging/systemd/stackd* packaging/systemd/*.d "$tree/share/"
-  git archive HEAD README.md ARCHITECTURE.md CONTRIBUTING.md ci docs samples ':!docs/benchmarks/' | tar -x -C "$tree/share"
+  cp -RP README.md ARCHITECTURE.md CONTRIBUTING.md ci docs samples "$tree/share/"
+  rm -r "$tree/share/docs/benchmarks"
   packaging/licences "$tree"
 
-  # The daemon's unit and the launchers are the only files with a mode of their own.
-  chmod -R u=rwX,go=rX "$tree"
-  find "$tree" -exec touch -h -d "@$(commit_time)" {} +
+  seal "$tree"
   echo "==> training the AOT caches"
   packaging/train --tree "$tree" || echo "AOT cache training failed" >&2
   tell_missing_caches "$tree"
-  find "$tree" -exec touch -h -d "@$(commit_time)" {} +
+  seal "$tree"
 }

@@ -1,0 +1,67 @@
+# shellcheck shell=sh
+# Finds the JDK and Maven for ./install, on any system. Sourced after java-home.sh and debian-packages.sh.
+
+# install_command TOOL...: prints the command that installs these of "jdk" and "maven" on this system, or nothing if it is unknown.
+install_command() {
+  tools_sudo='sudo '
+  [ "$(id -u)" != 0 ] || tools_sudo=
+  if [ "$(uname -s)" = Darwin ]; then
+    tools_command='brew install' tools_jdk=openjdk
+  elif has_program apt-get; then
+    tools_command="${tools_sudo}apt-get update && ${tools_sudo}apt-get install" tools_jdk=openjdk-25-jdk-headless
+  elif has_program dnf; then
+    tools_command="${tools_sudo}dnf install" tools_jdk='java-25-openjdk-devel java-25-openjdk-jmods'
+  elif has_program zypper; then
+    tools_command="${tools_sudo}zypper install" tools_jdk='java-25-openjdk-devel java-25-openjdk-jmods'
+  elif has_program pacman; then
+    tools_command="${tools_sudo}pacman -S" tools_jdk=jdk-openjdk
+  elif has_program apk; then
+    tools_command="${tools_sudo}apk add" tools_jdk=openjdk25
+  elif has_program brew; then
+    tools_command='brew install' tools_jdk=openjdk
+  else
+    return 0
+  fi
+  for tool; do
+    case $tool in
+      jdk) tools_command="$tools_command $tools_jdk" ;;
+      maven) tools_command="$tools_command maven" ;;
+    esac
+  done
+  echo "$tools_command"
+}
+
+# report_missing TOOL...
+report_missing() {
+  case $* in
+    jdk) echo "install: JDK 25 or newer is required, but was not found." ;;
+    maven) echo "install: Maven is required, but was not found." ;;
+    *) echo "install: JDK 25 or newer and Maven are required, but were not found." ;;
+  esac
+  remedy=$(install_command "$@")
+  [ -z "$remedy" ] || printf 'Run this command, and then ./install again:\n\n  %s\n\n' "$remedy"
+  case $remedy in brew*) has_program brew || echo "Homebrew is available from https://brew.sh." ;; esac
+  [ "$1" != jdk ] || echo "If your system has no package of JDK 25, get one from https://adoptium.net. Set JAVA_HOME if it is in an unusual directory."
+  [ -n "$remedy" ] || has_program mvn || echo "Maven is available from https://maven.apache.org."
+}
+
+missing_tools() {
+  find_java_home javac || echo jdk
+  command -v mvn >/dev/null 2>&1 || echo maven
+}
+
+# As root, installs what apt has of the missing tools. Installs nothing if Java would still be missing.
+install_tools_with_apt() {
+  [ "$(id -u)" = 0 ] && [ "$(uname -s)" = Linux ] && has_program apt-get || return 0
+  find_java_home javac || package_exists openjdk-25-jdk-headless || return 0
+  ensure_java javac install && ensure_maven
+}
+
+# Sets JAVA_HOME, or names everything that is missing and fails.
+require_build_tools() {
+  install_tools_with_apt || true
+  # shellcheck disable=SC2046 # A list of words.
+  set -- $(missing_tools)
+  [ $# = 0 ] || { report_missing "$@" >&2; return 1; }
+  ensure_java javac install
+}
