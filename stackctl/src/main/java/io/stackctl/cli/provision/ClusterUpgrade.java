@@ -133,7 +133,7 @@ public record ClusterUpgrade(
             }
         }
         for (var host : hosts) {
-            HostRequirements.checkInstallation(host, packages, problems);
+            HostRequirements.checkInstallation(host, packages, file -> !host.isRunning(file), problems);
             if (nodes.nodes().stream().noneMatch(host::is)) {
                 problems.add(host, "is not a running node of this cluster");
             }
@@ -175,7 +175,13 @@ public record ClusterUpgrade(
             plan.add("  " + target.host().name() + " ("
                     + target.node().role().name().toLowerCase(Locale.ROOT) + ") from "
                     + target.host().facts().installedVersion() + " to "
-                    + target.file().path());
+                    + target.file().describe());
+            if (!target.host().hasKindOf(target.file())) {
+                plan.add(
+                        target.file().usesHostJava()
+                                ? "    switches from the package's own Java runtime to the host's Java 25, which is installed if it is missing"
+                                : "    switches from the host's Java to the package's own Java runtime");
+            }
         }
         plan.addAll(accessPlan(targets));
         plan.add("Containers keep running. A downgrade may be impossible once all managers are upgraded.");

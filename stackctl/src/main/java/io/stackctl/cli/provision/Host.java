@@ -28,13 +28,26 @@ record Host(RemoteShell shell, HostFacts facts) {
 
     /** Whether the package is installed and the daemon has been started from it. */
     boolean isRunning(PackageFile file) {
-        return facts.installedVersion().equals(file.version().text()) && facts.isDaemonCurrent();
+        return hasVersionOf(file) && hasKindOf(file) && facts.isDaemonCurrent();
+    }
+
+    private boolean hasVersionOf(PackageFile file) {
+        return facts.installedVersion().equals(file.version().text());
+    }
+
+    /** Whether the installed package and this one both include Java, or both use the host's. */
+    boolean hasKindOf(PackageFile file) {
+        return facts.usesHostJava() == file.usesHostJava();
+    }
+
+    /** Whether a new host needs no package. The carried one is only a default, so it replaces no package of its version. */
+    boolean keepsPackage(PackageFile file) {
+        return !facts.isMember() && hasVersionOf(file) && (hasKindOf(file) || file.isCarried());
     }
 
     void install(CommandContext context, PackageFile file) throws CommandException, InterruptedException {
         // On a running node, the package also serves DNS during the restart.
-        boolean needsPackage = facts.isMember()
-                || !facts.installedVersion().equals(file.version().text());
+        boolean needsPackage = !keepsPackage(file);
         try (var _ = new PeriodicNotice(
                 context,
                 Limits.NOTICE_DELAY,

@@ -29,6 +29,18 @@ record HostFacts(List<String> lines, Instant receivedAt) {
         return text("machine");
     }
 
+    /** The architecture of the host's Debian packages. It differs from the kernel's on a 32-bit system with a 64-bit kernel. */
+    String debianArchitecture() {
+        return has("debian-architecture")
+                ? text("debian-architecture")
+                : architecture().replace("x86_64", "amd64").replace("aarch64", "arm64");
+    }
+
+    /** The {@code ID} in {@code /etc/os-release}. */
+    String distribution() {
+        return text("distribution");
+    }
+
     String glibc() {
         return text("glibc");
     }
@@ -125,6 +137,11 @@ record HostFacts(List<String> lines, Instant receivedAt) {
     /** The version of the stackctl package. */
     String installedVersion() {
         return text("installed");
+    }
+
+    /** Whether the stackctl package is the one without a Java runtime. */
+    boolean usesHostJava() {
+        return text("installed-architecture").equals("all");
     }
 
     /** Whether stackd was installed from the release archive or the container image instead of a package. */

@@ -4,6 +4,7 @@ import io.stackctl.cli.client.state.NetworkState;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.spec.Subnet;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Checks whether stackctl can be installed on a host, and whether the host can become a node. */
 final class HostRequirements {
@@ -22,7 +23,10 @@ final class HostRequirements {
 
     private HostRequirements() {}
 
-    static void checkInstallation(Host host, PackageOptions packages, Problems problems) {
+    /** {@code getsPackage} tells whether the command would install the package that it has chosen for the host. */
+    static void checkInstallation(
+            Host host, PackageOptions packages, Predicate<PackageFile> getsPackage, Problems problems)
+            throws InterruptedException {
         var facts = host.facts();
         if (!facts.hasSystemd() || facts.packageFormat().isEmpty() || new Version(facts.glibc()).isBefore(MIN_GLIBC)) {
             problems.add(
@@ -54,8 +58,12 @@ final class HostRequirements {
             if (file.version().isBefore(facts.installedVersion())) {
                 problems.add(
                         host,
-                        "has stackctl " + facts.installedVersion() + ", which is newer than " + file.path()
-                                + "; use a newer package");
+                        "has stackctl " + facts.installedVersion() + ", which is newer than " + file.describe()
+                                + (file.isCarried()
+                                        ? "; update your clone and run ./install again, or use --package"
+                                        : "; use a newer package"));
+            } else if (getsPackage.test(file)) {
+                PackageRequirements.check(host, file, packages, problems);
             }
             if (!host.isRunning(file) && facts.freeMebibytes() < Limits.MIN_FREE_MEBIBYTES) {
                 problems.add(

@@ -26,6 +26,14 @@ record SetupPlan(List<Target> targets, List<Peer> peers, List<String> managers, 
             return !host.facts().isMember();
         }
 
+        private String packageStep() {
+            if (host.keepsPackage(file)) {
+                return "keep the installed stackctl " + file.version().text();
+            }
+            return "install " + file.describe() + " and its dependencies"
+                    + (file.usesHostJava() ? ", including Java 25" : "");
+        }
+
         private List<String> steps() {
             var steps = new ArrayList<String>();
             ufwRules.forEach(rule -> steps.add("ufw " + rule));
@@ -36,7 +44,7 @@ record SetupPlan(List<Target> targets, List<Peer> peers, List<String> managers, 
                 if (host.facts().engineVersion().isEmpty()) {
                     steps.add("install Docker Engine from the distribution");
                 }
-                steps.add("install " + file.path() + " and its dependencies");
+                steps.add(packageStep());
                 steps.add("become a " + role.name().toLowerCase(Locale.ROOT));
             } else {
                 steps.add("is already a node; its version and role stay the same");

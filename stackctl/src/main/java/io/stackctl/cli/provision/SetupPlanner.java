@@ -59,7 +59,8 @@ record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, 
                 notes(addresses, allAddresses, peers));
     }
 
-    private void check(Map<Host, Replacement> replacements, String memberAdvice) throws CommandException {
+    private void check(Map<Host, Replacement> replacements, String memberAdvice)
+            throws CommandException, InterruptedException {
         var hostnames = new HashSet<String>();
         cluster.readyNodes().forEach(node -> hostnames.add(node.description().hostname()));
         // A replaced node that is still ready has been reported, and renaming the host would not help.
@@ -69,7 +70,8 @@ record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, 
                 .forEach(node -> hostnames.remove(node.description().hostname()));
         for (var host : hosts) {
             var facts = host.facts();
-            HostRequirements.checkInstallation(host, setup.packages(), problems);
+            HostRequirements.checkInstallation(
+                    host, setup.packages(), file -> !facts.isMember() && !host.keepsPackage(file), problems);
             if (!facts.isMember()) {
                 HostRequirements.checkNewNode(host, problems);
                 HostRequirements.checkSubnets(host, cluster.networks(), problems);
@@ -127,21 +129,29 @@ record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, 
             return problems.warnings();
         }
         var notes = new ArrayList<String>();
-        if (!setup.firewall().opensNodePorts()) {
-            notes.add(NodeAddresses.firewallRules(allAddresses, List.of()));
-        } else if (hosts.size() + peers.size() < allAddresses.size()) {
-            notes.add("WARNING: some nodes cannot be reached over SSH, so their firewalls stay as they are.");
-            notes.add(NodeAddresses.firewallRules(added, List.of()));
-        } else {
-            notes.add("Firewalls other than ufw must allow " + String.join(", ", HostRequirements.PORTS)
-                    + " between all nodes.");
+        boolean hasSeveralNodes = allAddresses.size() > 1;
+        if (hasSeveralNodes) {
+            notes.addAll(nodeFirewallAdvice(added, allAddresses, peers));
         }
         notes.addAll(setup.firewall().advice(newHosts, cluster.publishedPorts()));
-        if (added.stream().anyMatch(NodeAddresses::isPublic)) {
+        if (hasSeveralNodes && added.stream().anyMatch(NodeAddresses::isPublic)) {
             notes.add(
                     "WARNING: the nodes use public addresses. Container traffic between them is encrypted only on networks with the encrypted option.");
         }
         notes.addAll(problems.warnings());
         return notes;
+    }
+
+    private List<String> nodeFirewallAdvice(List<String> added, List<String> allAddresses, List<Host> peers) {
+        if (!setup.firewall().opensNodePorts()) {
+            return List.of(NodeAddresses.firewallRules(allAddresses, List.of()));
+        }
+        if (hosts.size() + peers.size() < allAddresses.size()) {
+            return List.of(
+                    "WARNING: some nodes cannot be reached over SSH, so their firewalls stay as they are.",
+                    NodeAddresses.firewallRules(added, List.of()));
+        }
+        return List.of("Firewalls other than ufw must allow " + String.join(", ", HostRequirements.PORTS)
+                + " between all nodes.");
     }
 }

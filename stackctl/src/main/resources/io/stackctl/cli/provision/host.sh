@@ -23,6 +23,9 @@ installed_version() {
   fi
 } 2>/dev/null
 
+# Is `all` for the package that uses the host's Java.
+installed_architecture() { dpkg-query -W -f '${Status} ${Architecture}\n' stackctl 2>/dev/null | sed -n 's/.* ok installed //p'; }
+
 engine_packages() {
   if has apt-get; then
     echo docker.io
@@ -41,6 +44,11 @@ inspect() {
   echo "glibc=$(getconf GNU_LIBC_VERSION | cut -d ' ' -f 2)"
   [ ! -d /run/systemd/system ] || echo systemd=yes
   if has apt-get; then echo packages=deb; elif has dnf; then echo packages=rpm; fi
+  echo "distribution=$(distribution)"
+  if has apt-get; then
+    echo "debian-architecture=$(dpkg --print-architecture)"
+    echo "installed-architecture=$(installed_architecture)"
+  fi
   echo "free=$(df -Pk /usr/lib /var/lib /var/cache | awk 'NR > 1 { print int($4 / 1024) }' | sort -n | head -n 1)"
   ip -4 -oneline address show up scope global | awk '{ print ($2 ~ /^(docker|br-|vx-|virbr|lxcbr|cni)/ ? "bridge=" : "address=") $2 " " $4 }'
   ip -4 route show | awk '$1 ~ /^[0-9]/ && NR <= 1000 { print "route=" $1 (index($1, "/") ? "" : "/32") }'
@@ -89,6 +97,38 @@ probe() {
   done
   wait
 }
+
+# check_dependency 'PACKAGE | PACKAGE...': prints dependency=available if apt has or can install one of them, missing if it cannot,
+# and unknown with error= lines if apt does not work.
+check_dependency() {
+  if satisfiable "$1"; then
+    echo dependency=available
+    return
+  fi
+  # The host's package lists may be empty or old, and a check must not change them. /tmp may be in memory.
+  lists=$(mktemp -d /var/tmp/stackctl-lists.XXXXXX)
+  trap 'rm -rf "$lists"' EXIT
+  trap 'exit 1' HUP INT PIPE TERM
+  chmod 755 "$lists"
+  mkdir -p "$lists/lists/partial"
+  printf '%s\n' "Dir::State::Lists \"$lists/lists\";" 'Acquire::Languages "none";' \
+    '#clear APT::Update::Post-Invoke;' '#clear APT::Update::Post-Invoke-Success;' >"$lists/apt.conf"
+  works=yes
+  timeout 300 apt-get -c "$lists/apt.conf" -o Dir::Cache="$lists" -o APT::Update::Error-Mode=any update >"$lists/output" 2>&1 || works=
+  if satisfiable "$1" -c "$lists/apt.conf"; then
+    echo dependency=available
+  elif [ -n "$works" ] && simulate_apt -c "$lists/apt.conf" check >"$lists/output" 2>&1; then
+    echo dependency=missing
+  else
+    echo dependency=unknown
+    sed -n 's/^E: /error=/p' "$lists/output" | head -n 3
+  fi
+}
+
+simulate_apt() { apt-get --simulate -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= -o Dir::Log::Planner= "$@"; }
+
+# satisfiable DEPENDENCY APT_OPTION...
+satisfiable() { simulate_apt --no-install-recommends --no-remove satisfy "$@" >/dev/null 2>&1; }
 
 # Package managers write to a file, so that a lost connection does not interrupt them.
 logged() { "$@" >>"$log" 2>&1 || failed "$1"; }
@@ -148,13 +188,15 @@ with_dns() {
   [ "$result" = exit=0 ] || failed "$1"
 }
 
+daemon_process() { systemctl show --property MainPID --value stackd; }
+
 # install_node VERSION SHA256: installs the engine and the uploaded package where they are missing, and starts both. Instead of the
 # checksum, `installed` means that nothing was uploaded, because the host has that version and is not a node yet.
 install_node() {
   exec 8>"$lock"
   flock --wait 600 8 || fail "another installation is still running; see $log"
   : >"$log"
-  version=$1 checksum=$2
+  version=$1 checksum=$2 changes_kind=
   if has apt-get; then package=$cache/stackctl.deb; else package=$cache/stackctl.rpm; fi
   if [ "$checksum" != installed ]; then
     mv "$cache/upload" "$package"
@@ -169,19 +211,34 @@ install_node() {
   if has apt-get; then
     install_debian_dependencies
     set -- apt-get install --yes --no-install-recommends --no-remove -o DPkg::Lock::Timeout=600 "$package"
+    if [ "$checksum" != installed ]; then
+      architecture=$(dpkg-deb --field "$package" Architecture)
+      # The temporary DNS server needs Java before the package is installed.
+      [ "$architecture" != all ] || when_unlocked apt-get satisfy --yes --no-install-recommends --no-remove \
+        -o APT::Get::Build-Dep-Automatic=true "$(dpkg-deb --field "$package" Depends)"
+      if [ "$(installed_version)" = "$version" ] && [ "$(installed_architecture)" != "$architecture" ]; then
+        changes_kind=yes
+        # apt may take another package of the same version for the installed one, or for an older one.
+        set -- "$@" --reinstall --allow-downgrades
+      fi
+    fi
   else
     has dockerd || logged dnf install --assumeyes "$(engine_packages)"
     set -- dnf install --assumeyes "$package"
   fi
   if [ "$(daemon info --format '{{.Swarm.LocalNodeState}}' 2>/dev/null)" = active ]; then
-    [ "$(installed_version)" != "$version" ] || set -- systemctl restart stackd
+    [ "$(installed_version)" != "$version" ] || [ -n "$changes_kind" ] || set -- systemctl restart stackd
+    process=$(daemon_process)
     with_dns "$@"
+    # If policy-rc.d forbade the restart, the daemon has lost its runtime, and its version does not show that.
+    if [ -n "$changes_kind" ] && [ "$process" != 0 ] && [ "$process" = "$(daemon_process)" ]; then with_dns systemctl restart stackd; fi
   else
     logged systemctl enable --now docker
     [ "$checksum" = installed ] || logged "$@"
     output=$(timeout 120 systemctl enable --now stackd 2>&1) || daemon_failed "stackd did not start${output:+: $output}"
   fi
-  rm -rf "$cache"
+  rm -f "$package"
+  rmdir "$cache" 2>/dev/null || true
   [ "$(installed_version)" = "$version" ] || fail "the installed version is $(installed_version), not $version; see $log"
 }
 

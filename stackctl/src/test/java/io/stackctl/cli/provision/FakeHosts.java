@@ -112,6 +112,7 @@ final class FakeHosts implements AutoCloseable {
                 _ -> host("a").connect(),
                 new GlobalOptions());
         packages.path = directory.toString();
+        packages.carriedDirectory = Optional.empty();
         approval.yes = true;
         release("1.0.0");
     }
@@ -218,6 +219,11 @@ final class FakeHosts implements AutoCloseable {
         boolean access;
         boolean ufw;
         int uploads;
+        String uploaded = "";
+
+        /** What {@code check_dependency} prints for Java. */
+        String java = "dependency=available";
+
         final List<String> ufwRules = new CopyOnWriteArrayList<>();
         volatile boolean locked;
         Runnable afterInstallation = () -> {};
@@ -269,6 +275,10 @@ final class FakeHosts implements AutoCloseable {
                             .collect(Collectors.joining("\n"));
                 case "source_address" -> "source=" + privateAddress();
                 case "install_node" -> install(step.get(1));
+                case "check_dependency" -> {
+                    assertThat(step.get(1)).isEqualTo(DebianPackages.JAVA);
+                    yield java;
+                }
                 case "await_daemon" -> "";
                 case "add_ufw_rules" -> {
                     ufwRules.addAll(step.subList(1, step.size()));
@@ -290,6 +300,7 @@ final class FakeHosts implements AutoCloseable {
                     "uplink=eth0\nengine-package=docker.io",
                     "time=" + NOW.getEpochSecond(),
                     "installed=" + installed,
+                    "installed-architecture=" + (uploaded.endsWith("_all.deb") ? "all" : "amd64"),
                     "address=" + String.join("\naddress=", addresses),
                     Optional.ofNullable(nodes.get(name))
                             .map(node -> "state=active\nrestarted=yes\nnode=" + name + "\nadvertised="
@@ -329,6 +340,7 @@ final class FakeHosts implements AutoCloseable {
         public void upload(Path file) {
             assertThat(file).exists();
             uploads++;
+            uploaded = String.valueOf(file.getFileName());
         }
 
         @Override

@@ -70,6 +70,50 @@ class HostScriptTest {
         assertThat(run("await_daemon", 1)).contains("not running after 2 minutes", CAUSE);
     }
 
+    /** A running node with version 1.0.0, whose package manager and temporary DNS server record their calls in {@code calls}. */
+    private void runningDebianNode(String installedArchitecture, String uploadedArchitecture) throws IOException {
+        program("stackctl", "echo active");
+        program("dpkg", "");
+        program("apt-cache", "");
+        program("apt-get", "echo \"apt-get $*\" >>calls");
+        program(
+                "dpkg-query",
+                "case $3 in *Version*) echo install ok installed 1.0.0 ;; *) echo install ok installed "
+                        + installedArchitecture + " ;; esac");
+        program("dpkg-deb", "case $3 in Architecture) echo " + uploadedArchitecture + " ;; Depends) echo java ;; esac");
+        program(
+                "systemctl",
+                "if [ $1 = show ]; then grep -c reinstall calls; else echo \"systemctl $*\" >>calls; fi; true");
+    }
+
+    private String upgrade() throws Exception {
+        run("with_dns() { echo dns >>calls; \"$@\"; }; install_node 1.0.0 checksum", 0);
+        return Files.readString(directory.resolve("calls"));
+    }
+
+    @Test
+    void javaIsInstalledBeforeTheTemporaryDnsServerNeedsIt() throws Exception {
+        runningDebianNode("amd64", "all");
+        assertThat(upgrade())
+                .containsSubsequence("apt-get satisfy", " java\n", "dns", "stackctl.deb --reinstall")
+                .doesNotContain("restart");
+    }
+
+    @Test
+    void aDaemonThatSurvivesTheChangeOfItsRuntimeIsRestarted() throws Exception {
+        runningDebianNode("all", "amd64");
+        program("systemctl", "if [ $1 = show ]; then echo 42; else echo \"systemctl $*\" >>calls; fi");
+        assertThat(upgrade())
+                .containsSubsequence("stackctl.deb --reinstall", "dns", "systemctl restart stackd")
+                .doesNotContain("satisfy");
+    }
+
+    @Test
+    void aNodeThatAlreadyHasThePackageIsOnlyRestarted() throws Exception {
+        runningDebianNode("all", "all");
+        assertThat(upgrade()).containsOnlyOnce("systemctl restart stackd").doesNotContain("stackctl.deb");
+    }
+
     @Test
     void freeSpaceIsReadWithPosixOptions() throws Exception {
         program("df", "[ $1 = -Pk ] && printf '%s\\n' header 'a 0 0 9000000000' 'b 0 0 3072001'");

@@ -105,6 +105,20 @@ class NodeSetupTest {
     }
 
     @Test
+    void thePlanForOneHostHasNoAdviceOnTrafficBetweenNodes() throws Exception {
+        hosts.host("a").addresses = List.of("eth0 192.0.2.1/24");
+        hosts.host("a").ufw = true;
+        create("a");
+        assertThat(hosts.output.toString(StandardCharsets.UTF_8))
+                .contains("ufw is active on a")
+                .doesNotContain("between", "4789", "WARNING");
+
+        hosts.host("a").ufw = false;
+        hosts.host("b").addresses = List.of("eth0 192.0.2.2/24");
+        assertThat(hosts.add("b", "")).contains("between all nodes", "WARNING: the nodes use public addresses");
+    }
+
+    @Test
     void aFirstHostOfAnotherClusterIsNotAdopted() {
         hosts.host("a").facts = "state=active";
         assertRefused("a: is already part of cluster");
