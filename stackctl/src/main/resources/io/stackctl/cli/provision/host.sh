@@ -215,7 +215,7 @@ install_node() {
       architecture=$(dpkg-deb --field "$package" Architecture)
       # The temporary DNS server needs Java before the package is installed.
       [ "$architecture" != all ] || when_unlocked apt-get satisfy --yes --no-install-recommends --no-remove \
-        -o APT::Get::Build-Dep-Automatic=true "$(dpkg-deb --field "$package" Depends)"
+        -o APT::Get::Satisfy-Automatic=true "$(dpkg-deb --field "$package" Depends)"
       if [ "$(installed_version)" = "$version" ] && [ "$(installed_architecture)" != "$architecture" ]; then
         changes_kind=yes
         # apt may take another package of the same version for the installed one, or for an older one.

@@ -88,6 +88,12 @@ class DependencyCheckTest {
     }
 
     @Test
+    void oneOfSeveralProvidersIsChosen() throws Exception {
+        publish(TEMURIN + COMMON_FIELDS + "Filename: none.deb\nSize: 1\n\n" + TEMURIN.replace("-jre", "-jdk"));
+        assertThat(check()).isEqualTo("dependency=available");
+    }
+
+    @Test
     void anInstalledPackageNeedsNoRepository() throws Exception {
         Files.writeString(root.resolve("status"), TEMURIN + "Status: install ok installed\n" + COMMON_FIELDS);
         assertThat(check()).isEqualTo("dependency=available");
