@@ -18,6 +18,14 @@ class DoctorCommandTest {
     }
 
     @Test
+    void aDaemonOfAnotherVersionLeadsToTheUpgrade() {
+        try (var cluster = new FakeCluster()) {
+            assertThat(CommandRun.of(cluster, "doctor").out())
+                    .containsPattern("but the CLI is version .*stackctl cluster upgrade");
+        }
+    }
+
+    @Test
     void anEngineThatDoesNotRespondFailsAndJsonIsOneDocument() {
         try (var cluster = new FakeCluster()) {
             var run = CommandRun.of(cluster, "doctor", "-o", "json");

@@ -127,7 +127,7 @@ public final class DoctorCommand implements Callable<Integer> {
                         : Finding.warn(
                                 "daemon",
                                 "version " + daemon + ", but the CLI is version " + Build.CURRENT,
-                                "restart the daemon after an upgrade"));
+                                "if the daemon is older, run stackctl cluster upgrade, or restart it after a manual upgrade; otherwise update the CLI"));
         findings.add(engine(status));
         if (status.active() && !reply.getProblem().isEmpty()) {
             findings.add(Finding.fail("this node", reply.getProblem(), "correct this before the findings below"));
