@@ -25,10 +25,13 @@ describe_client() {
   seal "$1"
 }
 
-# make_portable_client CLIENT: for any system with Java 25, so without a runtime, native libraries or an AOT cache.
+# make_portable_client CLIENT: for any system with Java 25, so without a runtime or native libraries. It makes its AOT cache where it runs.
 make_portable_client() {
   copy_client "$1"
   rm "$1"/jars/lib/*-linux-*.jar
+  cp bin/lib/user-cache.sh "$1/bin/lib/"
+  # Names the AOT cache, because Java itself checks only the size and the date of the launcher's jar.
+  cat "$1"/jars/*.jar "$1"/jars/lib/*.jar | cksum | tr -s ' \t' - > "$1/jars/checksum"
 }
 
 # make_linux_client TREE CLIENT: with its own runtime and AOT cache.

@@ -1,7 +1,7 @@
 # What the launchers of tool and daemon share. Sourced after stackctl_program, stackctl_jar and stackctl_options are set.
 #
 # An installed tree, made by ./package, has its own Java in runtime/ and all jars in jars/. In a clone the jars are where Maven puts them, and a
-# Java of the machine runs them. The portable client archive has jars/ but no runtime.
+# Java of the machine runs them. The portable client archive has jars/ but no runtime, and makes its AOT cache where it runs (user-cache.sh).
 #
 # The process becomes java by exec: same process id, so signals and exit codes are java's own.
 #
@@ -76,6 +76,10 @@ stackctl_launch() {
   # The AOT cache from packaging/train: that of the node's role if there is one, otherwise that of the program.
   stackctl_cache=${stackctl_jar%-launcher.jar}-${stackctl_role-}.aot
   stackctl_fits "$stackctl_cache" || stackctl_cache=${stackctl_jar%-launcher.jar}.aot
+  if [ -r "$stackctl_home/jars/checksum" ]; then
+    . "$stackctl_home/bin/lib/user-cache.sh"
+    stackctl_use_user_cache
+  fi
   stackctl_fits "$stackctl_cache" && stackctl_options="\"-XX:AOTCache=\$stackctl_cache\" $stackctl_options"
   # What commands take, written down, so that most command lines are read without the parser.
   stackctl_forms=${stackctl_jar%-launcher.jar}.forms
