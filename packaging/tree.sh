@@ -1,4 +1,4 @@
-# Makes the tree that is installed: bin/, jars/, runtime/ (a small Java), help/ and share/. Sourced by package and install, in the clone's root, after
+# Makes the tree that is installed: bin/, jars/, runtime/ (a small Java), help/ and share/. Sourced by package and install, in the source's root, after
 # java-home.sh and with JAVA_HOME set.
 
 # What the program and its libraries take of Java: `jdeps --print-module-deps` over all jars, less java.desktop, of which Jackson knows two
@@ -95,22 +95,6 @@ build_jars() {
     -pl stackctl,cluster-node -am package
 }
 
-# completion SCRIPT FILE: where a shell looks for it.
-completion() {
-  mkdir -p "${2%/*}"
-  cp "stackctl/src/main/resources/io/stackctl/cli/completion/$1" "$2"
-}
-
-# write_manual TREE: the help texts, manual pages and completion scripts of the CLI.
-write_manual() {
-  "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$1/jars/stackctl-launcher.jar" io.stackctl.cli.Manual \
-    "$1/help" "$1/share/man/man1"
-  gzip -9n "$1"/share/man/man1/*
-  completion stackctl.bash "$1/share/bash-completion/completions/stackctl"
-  completion _stackctl "$1/share/zsh/site-functions/_stackctl"
-  completion stackctl.fish "$1/share/fish/vendor_completions.d/stackctl.fish"
-}
-
 # carry_server_package TREE: adds the package that the CLI installs on servers.
 carry_server_package() {
   mkdir -p "$1/server"
@@ -160,32 +144,9 @@ make_runtime() {
 # make_tree FOLDER
 make_tree() {
   tree=$1
-  mkdir -p "$tree/bin/lib" "$tree/jars/lib" "$tree/share"
-  cp bin/stackctl bin/stackd "$tree/bin/"
-  cp bin/lib/launch.sh "$tree/bin/lib/"
-  cp stackctl/target/stackctl.jar stackctl/target/stackctl-launcher.jar cluster-node/target/stackd.jar cluster-node/target/stackd-launcher.jar \
-    "$tree/jars/"
-  # Most libraries are in both.
-  cp stackctl/target/lib/*.jar "$tree/jars/lib/"
-  cp cluster-node/target/lib/*.jar "$tree/jars/lib/"
-  "$JAVA_HOME/bin/java" packaging/UnsignedJars.java "$tree/jars/lib"
-  "$JAVA_HOME/bin/java" packaging/NativeLibraries.java "$(uname -m)" "$tree/jars/lib" "$tree/jars/native"
-  "$JAVA_HOME/bin/java" packaging/PlatformJars.java "$(uname -m)" "$tree/jars/lib"
-
-  echo "==> creating a minimal Java runtime from the $(du -sh "$JAVA_HOME" | cut -f 1) JDK"
+  echo "==> creating a minimal Java runtime"
   make_runtime "$runtime_modules" "$tree"
-
-  write_manual "$tree"
-  mkdir "$tree/share/man/man8"
-  daemon_help=$("$tree/bin/stackd" --help)
-  printf '%s\n' "$daemon_help" | awk -f packaging/daemon-page.awk > "$tree/share/man/man8/stackd.8"
-  gzip -9n "$tree/share/man/man8/stackd.8"
-
-  cp -r packaging/systemd/stackd* packaging/systemd/*.d "$tree/share/"
-  cp -RP README.md ARCHITECTURE.md CONTRIBUTING.md ci docs samples "$tree/share/"
-  rm -r "$tree/share/docs/benchmarks"
-  packaging/licences "$tree"
-
+  "$JAVA_HOME/bin/java" packaging/ServerTree.java "$tree" "$(uname -m)"
   seal "$tree"
   echo "==> training the AOT caches"
   packaging/train --tree "$tree" || echo "AOT cache training failed" >&2

@@ -38,11 +38,14 @@ apt_get() {
   done
 }
 
-# package_exists PACKAGE: in the distribution. A machine that never asked for packages has no lists of them yet.
+# package_exists PACKAGE: in the distribution. The lists of packages may be missing or older than the package, so root updates them once.
 package_exists() {
   has_candidate "$1" && return 0
-  ! ls /var/lib/apt/lists/*_Packages* >/dev/null 2>&1 && [ "$(id -u)" = 0 ] && apt_get update -qq &&
-    has_candidate "$1"
+  [ -z "${apt_updated-}" ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1 || return 1
+  apt_updated=yes
+  # One broken source fails the update, although the other lists are new.
+  apt_get update -qq || true
+  has_candidate "$1"
 }
 
 # apt also knows names that other packages only mention.

@@ -1,5 +1,14 @@
 # shellcheck shell=sh
-# Checks whether this host can run a Docker Engine, without installing anything. Sourced by quickstart and verify.
+# Checks whether this host can run a Docker Engine, without installing anything. Sourced by quickstart, verify and package.
+
+# require_linux SCRIPT ADVICE: exits on any other system, and says what works there.
+require_linux() {
+  system=$(uname -s)
+  [ "$system" != Linux ] || return 0
+  [ "$system" != Darwin ] || system=macOS
+  echo "$1: this script needs Linux; on $system, $2" >&2
+  exit 1
+}
 
 # engine_obstacle: prints why an engine cannot run here, or nothing if it can.
 engine_obstacle() {
