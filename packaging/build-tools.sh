@@ -57,6 +57,14 @@ install_tools_with_apt() {
   ensure_java javac install && ensure_maven
 }
 
+# Says why the build may have failed. Ubuntu 22.04 and RHEL 9 package a Maven that is too old for the protobuf plugin.
+explain_failed_build() {
+  case $(mvn -B -v 2>/dev/null) in
+    *'Apache Maven 3.'[0-7].*) echo "the build needs Maven 3.8 or newer; get it from https://maven.apache.org, and put it first on your PATH" ;;
+    *) echo "the build failed, so nothing was installed; see the errors above" ;;
+  esac
+}
+
 # Sets JAVA_HOME, or names everything that is missing and fails.
 require_build_tools() {
   install_tools_with_apt || true
