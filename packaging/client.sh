@@ -47,7 +47,6 @@ make_portable_client() {
   cp bin/lib/user-cache.sh "$1/bin/lib/"
   # Names the AOT cache, because Java itself checks only the size and the date of the launcher's jar.
   cat "$1"/jars/*.jar "$1"/jars/lib/*.jar | cksum | awk '{ print $1 "-" $2 }' > "$1/jars/checksum"
-  describe_client "$1"
 }
 
 # make_linux_client TREE CLIENT: with its own runtime and AOT cache.
