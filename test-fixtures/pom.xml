@@ -71,7 +71,8 @@
           <systemPropertyVariables><simulation.seeds>${simulation.seeds}</simulation.seeds></systemPropertyVariables>
           <environmentVariables>
             <JAVA_HOME>${java.home}</JAVA_HOME>
-            <STACKD_JAVA_OPTIONS>${it.daemon.options}</STACKD_JAVA_OPTIONS>
+            <!-- No Java update happens during these tests, so their daemons start child processes in the faster way of a bundled runtime. -->
+            <STACKD_JAVA_OPTIONS>${it.daemon.options} -Djdk.lang.Process.launchMechanism=POSIX_SPAWN</STACKD_JAVA_OPTIONS>
           </environmentVariables>
         </configuration>
         <executions>

@@ -48,22 +48,13 @@ final class KeepDns {
 
     /** Returns the command's exit code. The command also runs if DNS cannot be served. */
     int run(NodeConfig config) throws IOException, InterruptedException {
-        detachFromInstalledFiles();
+        InstalledFiles.detach();
         try {
             serve(config);
         } catch (IOException | StoreException | RuntimeFailure failure) {
             System.err.println("stackd: not serving container DNS: " + failure.getMessage());
         }
         return ensureStarted().waitFor();
-    }
-
-    /**
-     * A package upgrade replaces this program's files while it runs. So start processes without the JDK's helper
-     * program, and open every jar now, which a search for a missing resource does.
-     */
-    private static void detachFromInstalledFiles() {
-        System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
-        var _ = ClassLoader.getSystemResource("no-such-resource");
     }
 
     private void serve(NodeConfig config) throws IOException, StoreException, RuntimeFailure, InterruptedException {

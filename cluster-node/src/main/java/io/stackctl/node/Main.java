@@ -68,6 +68,7 @@ public final class Main {
     }
 
     private static void run(NodeConfig config) throws InterruptedException {
+        InstalledFiles.detachFromHostRuntime();
         var log = LoggerFactory.getLogger(Main.class);
         PROTOBUF_LOG.setLevel(Level.SEVERE);
         LogFile.of(Path.of("/proc/self")).ifPresent(LogFile::start);

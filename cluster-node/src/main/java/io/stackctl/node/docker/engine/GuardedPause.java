@@ -20,10 +20,13 @@ final class GuardedPause implements ContainerRuntime.Pause {
     /**
      * Starts the guard's JVM unless the daemon writes "resumed" to standard input before the time limit. If the daemon
      * dies, that pipe closes and the guard starts early. The one-second delay lets the engine finish a pause that was
-     * just requested.
+     * just requested. A JVM that fails is started again, because an update may be replacing the runtime's files.
      */
-    private static final String GUARD_SCRIPT =
-            "trap '' HUP INT TERM; [ \"$(timeout -s KILL \"$0\" cat)\" = resumed ] || { sleep 1; exec \"$@\"; }";
+    static final String GUARD_SCRIPT = """
+            trap '' HUP INT TERM
+            [ "$(timeout -s KILL "$0" cat)" = resumed ] && exit
+            for delay in 1 2 4 8 16 32; do sleep "$delay"; "$@" && exit; done
+            """;
 
     private static final Duration GRACE = Duration.ofSeconds(5);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
