@@ -106,7 +106,7 @@ check_dependency() {
     return
   fi
   # The host's package lists may be empty or old, and a check must not change them. /tmp may be in memory.
-  lists=$(mktemp -d /var/tmp/stackctl-lists.XXXXXX)
+  lists=$(mktemp -d -p /var/tmp)
   trap 'rm -rf "$lists"' EXIT
   trap 'exit 1' HUP INT PIPE TERM
   chmod 755 "$lists"
