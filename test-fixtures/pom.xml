@@ -127,6 +127,10 @@
       <properties><it.groups>hostile</it.groups><it.options>${it.concurrent}</it.options></properties>
     </profile>
     <profile>
+      <id>pipelines</id>
+      <properties><it.groups>pipelines</it.groups><it.options>-XX:TieredStopAtLevel=1</it.options></properties>
+    </profile>
+    <profile>
       <id>browser</id>
       <properties><it.groups>browser</it.groups><it.options>-XX:TieredStopAtLevel=1</it.options></properties>
     </profile>

@@ -1,4 +1,4 @@
-# Shows the plan on each pull request, and deploys when it is merged. The four repository variables are not secrets.
+# Shows the plan on each pull request, and deploys when it is merged. The repository variables are not secrets.
 # An admin lets only this file, on a push to main, deploy:
 #
 #   stackctl swarm trust add shop --provider github --repository-id ID --role deploy --stack shop \
@@ -30,6 +30,9 @@ jobs:
         with:
           host: ${{ vars.STACKCTL_HOST }}
           ca-digest: ${{ vars.STACKCTL_CA_DIGEST }}
+          # The CLI is built from this source, unless there is a client URL or the runner has stackctl.
+          source-repository: ${{ vars.STACKCTL_SOURCE_REPOSITORY }}
+          source-commit: ${{ vars.STACKCTL_SOURCE_COMMIT }}
           client-url: ${{ vars.STACKCTL_CLIENT_URL }}
           client-sha256: ${{ vars.STACKCTL_CLIENT_SHA256 }}
           stack: shop

@@ -3,9 +3,11 @@
 
 # Option lists are split at spaces, but never expanded as file patterns.
 set -euf
+# shellcheck source=ci/github/actions/stackctl/common.sh
+. "$GITHUB_ACTION_PATH/common.sh"
 
-scratch=$(mktemp -d -p "$RUNNER_TEMP")
-trap 'rm -rf "$scratch"' EXIT
+scratch=$(mktemp -d "$RUNNER_TEMP/stackctl.XXXXXX")
+trap 'rm -rf "$scratch" ${BUILT_CLIENT:+"$BUILT_CLIENT"}' EXIT
 trap 'exit 130' INT TERM
 export STACKCTL_CERTIFICATE="$scratch/job.pem"
 
@@ -19,18 +21,17 @@ failed() {
   exit "$2"
 }
 
-case $INPUT_COMMAND:$GITHUB_EVENT_NAME in
-  diff:* | :pull_request* | :merge_group) command='diff' ;;
-  deploy:* | :*) command=deploy ;;
-  *) echo 'the input "command" must be diff or deploy' >&2; exit 1 ;;
-esac
+command=$(chosen_command)
 
 if [ -n "$INPUT_CLIENT_URL" ]; then
-  [ -n "$INPUT_CLIENT_SHA256" ] || { echo 'the input "client-url" requires "client-sha256"' >&2; exit 1; }
+  [ -n "$INPUT_CLIENT_SHA256" ] || fail 'the input "client-url" requires "client-sha256"'
   curl --fail --silent --show-error --location --retry 3 --max-time 300 --output "$scratch/client.tar.gz" --url "$INPUT_CLIENT_URL"
-  printf '%s  %s\n' "$INPUT_CLIENT_SHA256" "$scratch/client.tar.gz" | sha256sum --check --quiet
+  printf '%s  %s\n' "$INPUT_CLIENT_SHA256" "$scratch/client.tar.gz" | $sha256 --check --quiet
   tar -xzf "$scratch/client.tar.gz" -C "$scratch" --strip-components=1
   PATH=$scratch/bin:$PATH
+elif [ -n "${BUILT_CLIENT-}" ]; then
+  prepare_java "$BUILT_CLIENT"
+  PATH=$BUILT_CLIENT/bin:$PATH
 fi
 
 stackctl swarm trust login --rule "$INPUT_RULE" || failed Login $?
