@@ -13,7 +13,7 @@ stackctl_name_user_cache() {
   esac
   [ ! -e "$stackctl_caches" ] || [ -O "$stackctl_caches" ] || return 1
   stackctl_caches=$stackctl_caches/stackctl
-  case $stackctl_home/ in */../*) stackctl_home=$(cd -P "$stackctl_home" && pwd -P) ;; esac
+  case $stackctl_home/ in [!/]* | */./* | */../*) stackctl_home=$(CDPATH='' cd -P -- "$stackctl_home" && pwd -P) ;; esac
 
   read -r stackctl_checksum < "$stackctl_home/jars/checksum" || return 1
   stackctl_java_version=
@@ -67,6 +67,8 @@ stackctl_use_user_cache() {
   # Java refuses to read a cache while it records one.
   case ${STACKCTL_JAVA_OPTIONS-} in *-XX:AOTConfiguration=* | *-XX:AOTCacheOutput=*) return ;; esac
   stackctl_name_user_cache || return 0
+  # The home may have become absolute.
+  stackctl_jar=$stackctl_home/jars/${stackctl_jar##*/}
   if stackctl_user_cache_is_valid; then
     # shellcheck disable=SC2034 # For the launcher.
     stackctl_cache=$stackctl_user_cache
