@@ -127,7 +127,10 @@ final class ServerTree {
     /** Runs another JVM and returns its output. */
     private static String java(Object... arguments) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of(
-                System.getProperty("java.home") + "/bin/java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED"));
         for (var argument : arguments) {
             command.add(argument.toString());
         }

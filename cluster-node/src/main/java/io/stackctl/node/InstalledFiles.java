@@ -28,7 +28,7 @@ final class InstalledFiles {
         }
     }
 
-    /** Must be called before the first child process starts, because Java chooses the launch mechanism only once. */
+    /** Must be called before the environment is read, because Java then chooses the launch mechanism for good. */
     static void detach() {
         // The default mechanism runs jspawnhelper, which refuses a JVM of another version.
         System.setProperty(LAUNCH_MECHANISM, "FORK");

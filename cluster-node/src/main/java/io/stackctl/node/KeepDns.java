@@ -48,7 +48,6 @@ final class KeepDns {
 
     /** Returns the command's exit code. The command also runs if DNS cannot be served. */
     int run(NodeConfig config) throws IOException, InterruptedException {
-        InstalledFiles.detach();
         try {
             serve(config);
         } catch (IOException | StoreException | RuntimeFailure failure) {

@@ -42,6 +42,12 @@ public final class Main {
                                 MIN_CARRIER_THREADS, Runtime.getRuntime().availableProcessors())));
         var argumentList = List.of(arguments);
         int keepDns = argumentList.indexOf(KeepDns.OPTION);
+        // Before System.getenv(), which makes Java choose how it launches child processes.
+        if (keepDns >= 0) {
+            InstalledFiles.detach();
+        } else {
+            InstalledFiles.detachFromHostRuntime();
+        }
         switch (NodeConfig.parse(keepDns < 0 ? arguments : Arrays.copyOf(arguments, keepDns), System.getenv())) {
             case NodeConfig.Parsed.Help() -> System.out.print(NodeConfig.USAGE);
             case NodeConfig.Parsed.Invalid(var message) -> {
@@ -68,7 +74,6 @@ public final class Main {
     }
 
     private static void run(NodeConfig config) throws InterruptedException {
-        InstalledFiles.detachFromHostRuntime();
         var log = LoggerFactory.getLogger(Main.class);
         PROTOBUF_LOG.setLevel(Level.SEVERE);
         LogFile.of(Path.of("/proc/self")).ifPresent(LogFile::start);
