@@ -8,6 +8,7 @@ import io.stackctl.view.NetworkAssignment;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -46,6 +47,16 @@ public interface ContainerRuntime extends AutoCloseable {
 
     /** Looks up a local image by name, name with digest, or ID. */
     Optional<LocalImage> image(String reference) throws RuntimeFailure;
+
+    /**
+     * Returns the IDs of {@code user}, or else of the image's own user; empty if the image or the user is unknown.
+     *
+     * @param name the name of a temporary container, which gets the {@code labels}
+     */
+    default Optional<UserIds> userIds(String image, Optional<String> user, String name, Map<String, String> labels)
+            throws RuntimeFailure {
+        return Optional.empty();
+    }
 
     /** Returns whether the image exists locally. */
     default boolean hasImage(String reference) throws RuntimeFailure {

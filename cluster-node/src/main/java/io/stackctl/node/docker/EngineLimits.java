@@ -4,6 +4,12 @@ import java.time.Duration;
 
 /** Limits for calls to the engine. */
 public final class EngineLimits {
+    /** How much of an image's {@code /etc/passwd} or {@code /etc/group} is read. */
+    public static final int MAX_ACCOUNT_FILE_BYTES = 1024 * 1024;
+
+    /** How many pairs of an image and a user are remembered with their IDs. */
+    public static final int MAX_RESOLVED_USERS = 1000;
+
     private EngineLimits() {}
 
     /** The maximum number of concurrent image pulls, shared fairly between stacks. */

@@ -32,7 +32,9 @@ public final class ProjectLabels {
         OWNER(OF_FILE + "owner:"),
         EXECUTABLE(OF_FILE + "executable:"),
         /** {@code z} or {@code Z}. */
-        SELINUX(OF_FILE + "selinux:");
+        SELINUX(OF_FILE + "selinux:"),
+        /** Present if the client has no meaningful owner, so that the container's user takes precedence over {@link #LOCAL_OWNER}. */
+        CONTAINER_USER(OF_CLIENT + "container-user:");
 
         private final String prefix;
 

@@ -6,6 +6,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.project.ProjectLabels.OfTarget;
 import io.stackctl.spec.project.SourceLabel;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +115,19 @@ public record DeployedBinds(
 
     private Stream<MountSpec.Volume> mounts() {
         return services.stream().flatMap(service -> ArchiveConfigs.projectVolumes(service.container()).stream());
+    }
+
+    /** Whether the volume is new, or has been offered to a container's user since it was. Any other volume keeps its owner. */
+    boolean mayGoToContainerUser(String volume) {
+        boolean isNew = !volumes.containsKey(volume) && !isMounted(volume);
+        return isNew || services.stream().anyMatch(service -> offersToContainerUser(service, volume));
+    }
+
+    private static boolean offersToContainerUser(ServiceSpec service, String volume) {
+        return ArchiveConfigs.projectVolumes(service.container()).stream()
+                .filter(mount -> mount.name().equals(Optional.of(volume)))
+                .anyMatch(mount ->
+                        OfTarget.CONTAINER_USER.of(service, mount.target()).isPresent());
     }
 
     boolean isMounted(String volume) {

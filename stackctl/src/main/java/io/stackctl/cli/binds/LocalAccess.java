@@ -7,14 +7,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads the owners and modes that a container would see under Compose, as {@link ProjectLabels}. */
 final class LocalAccess {
     private static final String ROOT = "0:0";
     private static final int MAX_ENTRIES = 10_000;
+    private static final Set<String> WINDOWS_DRIVES = Set.of("9p", "drvfs", "virtiofs");
 
     private LocalAccess() {}
 
@@ -31,6 +35,41 @@ final class LocalAccess {
         decisive.map(LocalAccess::owner)
                 .filter(owner -> !owner.equals(ROOT))
                 .ifPresent(owner -> labels.put(OfTarget.LOCAL_OWNER.key(mount.target()), owner));
+    }
+
+    /** Asks for the container's user, where Docker Desktop would let any user in. Files that everybody can read stay root's. */
+    static void offerUploadToUser(Path source, MountSpec mount, Map<String, String> labels) {
+        if (masksOwner(source)
+                && (!mount.readOnly() || firstPrivateEntry(source).isPresent())) {
+            labels.put(OfTarget.CONTAINER_USER.key(mount.target()), "true");
+        }
+    }
+
+    static void offerVolumeToUser(Path source, String target, Map<String, String> labels) {
+        if (masksOwner(source)) {
+            labels.put(OfTarget.CONTAINER_USER.key(target), "true");
+        }
+    }
+
+    private static boolean masksOwner(Path path) {
+        return masksOwner(
+                System.getProperty("os.name", ""), System.getProperty("os.version", ""), () -> fileSystem(path));
+    }
+
+    /** WSL shows every file of a Windows drive as its default user's. */
+    static boolean masksOwner(String system, String kernel, Supplier<String> fileSystem) {
+        boolean wsl = kernel.toLowerCase(Locale.ROOT).contains("microsoft");
+        return !system.equals("Linux") || (wsl && WINDOWS_DRIVES.contains(fileSystem.get()));
+    }
+
+    /** A missing path counts as part of the directory in which it would be created. */
+    private static String fileSystem(Path path) {
+        try {
+            return Files.getFileStore(path).type();
+        } catch (IOException _) {
+            Path parent = path.getParent();
+            return parent == null ? "" : fileSystem(parent);
+        }
     }
 
     static boolean isExecutable(Path file) {

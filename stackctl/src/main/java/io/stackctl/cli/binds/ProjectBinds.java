@@ -115,7 +115,8 @@ public final class ProjectBinds {
         resolved.values().forEach(this::warnOfIgnoredOwner);
         var mountPoints = new TreeMap<Path, Map<String, Boolean>>();
         var binds = stack.services().stream()
-                .map(spec -> new ServiceBinds(spec, declaredMounts(spec), paths, resolved, names, ownerBySyncedVolume))
+                .map(spec -> new ServiceBinds(
+                        spec, declaredMounts(spec), paths, resolved, names, deployed, ownerBySyncedVolume))
                 .toList();
         binds.forEach(ServiceBinds::recordSyncedFileOwners);
         var services =

@@ -29,6 +29,7 @@ final class ServiceBinds {
     private final BindSources paths;
     private final SortedMap<Path, Resolved> resolved;
     private final BindNames names;
+    private final DeployedBinds deployed;
     private final List<MountSpec> mounts = new ArrayList<>();
     private final List<FileReference> configs;
     private final TreeMap<String, String> labels;
@@ -50,6 +51,7 @@ final class ServiceBinds {
             BindSources paths,
             SortedMap<Path, Resolved> resolved,
             BindNames names,
+            DeployedBinds deployed,
             Map<Path, String> ownerBySyncedVolume) {
         this.ownerBySyncedVolume = ownerBySyncedVolume;
         this.spec = spec;
@@ -57,6 +59,7 @@ final class ServiceBinds {
         this.paths = paths;
         this.resolved = resolved;
         this.names = names;
+        this.deployed = deployed;
         this.configs = new ArrayList<>(spec.container().configs());
         this.serviceLabels = new TreeMap<>(spec.labels());
         this.labels = new TreeMap<>(spec.container().labels());
@@ -160,6 +163,9 @@ final class ServiceBinds {
                 configs.add(reference(bind.source(), mount.target(), owner(mount), mode));
                 if (inheritsLocalOwner(mount)) {
                     LocalAccess.describeUpload(bind.source().path(), mount, serviceLabels);
+                }
+                if (!hasNumericOwner(mount)) {
+                    LocalAccess.offerUploadToUser(bind.source().path(), mount, serviceLabels);
                 }
                 addInnerVolumes(mount, bind);
             }
@@ -266,6 +272,11 @@ final class ServiceBinds {
             LocalAccess.describeVolume(bind.volumeRoot().path(), target, serviceLabels);
         } else {
             serviceLabels.put(ProjectLabels.OfTarget.LOCAL_OWNER.key(target), "0:0");
+        }
+        if (!mount.readOnly()
+                && !hasNumericOwner(mount)
+                && deployed.mayGoToContainerUser(names.volume(bind.volumeRoot()))) {
+            LocalAccess.offerVolumeToUser(bind.volumeRoot().path(), target, serviceLabels);
         }
     }
 

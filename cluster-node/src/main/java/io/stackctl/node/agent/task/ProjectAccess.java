@@ -2,13 +2,18 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.node.agent.volume.PinnedFile;
 import io.stackctl.node.agent.volume.PinnedFile.Owner;
+import io.stackctl.node.agent.volume.ProjectSync;
 import io.stackctl.node.agent.volume.VolumeDirectory;
+import io.stackctl.node.agent.volume.VolumeWriter;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.FileOwners;
+import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.project.ProjectLabels.OfTarget;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.TaskAssignment;
@@ -27,13 +32,17 @@ record ProjectAccess(TaskRunnerContext context, TaskAssignment task) {
 
     /** The task's files, with the IDs of the host. */
     List<AssignedFile> files() throws RuntimeFailure {
-        return Preparation.fileOwners(context, task)
-                .remap(task.files().stream().map(this::withAccess).toList());
+        var files = new ArrayList<AssignedFile>();
+        for (AssignedFile file : task.files()) {
+            files.add(withAccess(file));
+        }
+        return Preparation.fileOwners(context, task).remap(files);
     }
 
-    private AssignedFile withAccess(AssignedFile file) {
+    private AssignedFile withAccess(AssignedFile file) throws RuntimeFailure {
         FileReference reference = file.reference();
-        Optional<Owner> owner = owner(OfTarget.LOCAL_OWNER, reference.target());
+        Optional<Owner> owner =
+                containerUser(reference.target()).or(() -> owner(OfTarget.LOCAL_OWNER, reference.target()));
         boolean executable = !ArchiveConfigs.isArchive(reference)
                 && OfTarget.EXECUTABLE.of(task.spec(), reference.target()).isPresent();
         // A user whom the image does not know has group 0, and must keep that access.
@@ -51,10 +60,19 @@ record ProjectAccess(TaskRunnerContext context, TaskAssignment task) {
                         executable ? reference.mode() | 0111 : reference.mode()));
     }
 
-    /** The owner on the client, as an ID of the host. */
-    Optional<Owner> localOwner(MountSpec mount) throws RuntimeFailure {
-        Optional<Owner> owner = owner(OfTarget.LOCAL_OWNER, mount.target());
-        return owner.isPresent() ? Optional.of(onHost(owner.get())) : owner;
+    /**
+     * Settles who owns the project's files in a volume, as an ID of the host. The container's user takes them over from root,
+     * because another service may have filled the volume first.
+     */
+    Owner settleOwner(MountSpec mount, VolumeWriter volume, Owner declared)
+            throws RuntimeFailure, IOException, InvalidArchive {
+        Optional<Owner> user = containerUser(mount.target());
+        Optional<Owner> ofNewVolume = user.or(() -> owner(OfTarget.LOCAL_OWNER, mount.target()));
+        if (ofNewVolume.isEmpty()) {
+            return declared;
+        }
+        Owner last = ProjectSync.lastOwner(volume, onHost(ofNewVolume.get()), declared);
+        return user.isPresent() && last.equals(onHost(ROOT)) ? onHost(user.get()) : last;
     }
 
     /** The data directories that need another owner or mode, and have no files yet. Call before the engine copies the image's files there. */
@@ -110,10 +128,28 @@ record ProjectAccess(TaskRunnerContext context, TaskAssignment task) {
         return OfTarget.WORLD_WRITABLE.of(task.spec(), mount.target()).isPresent();
     }
 
-    private Optional<Owner> wantedOwner(MountSpec mount) {
+    private Optional<Owner> wantedOwner(MountSpec mount) throws RuntimeFailure {
+        Optional<Owner> user = containerUser(mount.target());
         return owner(OfTarget.OWNER, mount.target())
+                .or(() -> user)
                 .or(() -> owner(OfTarget.LOCAL_OWNER, mount.target()))
                 .filter(owner -> !owner.equals(ROOT));
+    }
+
+    /** The user of the task's container, if that is not root and the client asks for it at this target. */
+    private Optional<Owner> containerUser(String target) throws RuntimeFailure {
+        if (OfTarget.CONTAINER_USER.of(task.spec(), target).isEmpty()) {
+            return Optional.empty();
+        }
+        ContainerSpec container = task.spec().container();
+        return context.runtime()
+                .userIds(
+                        container.image(),
+                        container.command().user(),
+                        Labels.containerName(task) + ".user",
+                        Labels.ofHook(task, context.owner()))
+                .filter(ids -> ids.uid() != 0)
+                .map(ids -> new Owner(ids.uid(), ids.gid()));
     }
 
     private Optional<Owner> owner(OfTarget label, String target) {

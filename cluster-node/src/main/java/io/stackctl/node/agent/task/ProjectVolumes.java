@@ -184,12 +184,9 @@ final class ProjectVolumes {
                 return;
             }
             var reference = file.reference();
-            var owner = new PinnedFile.Owner(
+            var declared = new PinnedFile.Owner(
                     Integer.parseUnsignedInt(reference.uid()), Integer.parseUnsignedInt(reference.gid()));
-            Optional<PinnedFile.Owner> local = new ProjectAccess(context, task).localOwner(mount);
-            if (local.isPresent()) {
-                owner = ProjectSync.lastOwner(volume, local.get(), owner);
-            }
+            PinnedFile.Owner owner = new ProjectAccess(context, task).settleOwner(mount, volume, declared);
             ProjectSync.apply(volume, content.toArray(), context.contents().layers(), owner);
         });
     }

@@ -26,10 +26,12 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.docker.StandaloneAttachment;
 import io.stackctl.node.docker.TaskInterface;
+import io.stackctl.node.docker.UserIds;
 import io.stackctl.node.docker.container.ContainerReader;
 import io.stackctl.node.docker.container.ContainerRequest;
 import io.stackctl.node.docker.container.EngineTraits;
 import io.stackctl.node.docker.exec.EngineContainerOperations;
+import io.stackctl.node.docker.exec.EngineUsers;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
 import io.stackctl.node.docker.image.DockerImages;
@@ -56,6 +58,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -75,6 +78,8 @@ public final class DockerRuntime implements ContainerRuntime {
      * it.
      */
     private final EngineHttp clientHttp;
+
+    private final EngineUsers users;
 
     /** A separate pool, because a container stop holds its connection for the whole grace period. */
     private final EngineHttp stopHttp;
@@ -97,6 +102,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
     public DockerRuntime(URI address, Owner owner, BackupPauses paused) {
         this.http = new EngineHttp(address);
+        this.users = new EngineUsers(http);
         this.clientHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
         this.stopHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
         this.lookupHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
@@ -162,6 +168,12 @@ public final class DockerRuntime implements ContainerRuntime {
     public Optional<LocalImage> image(String reference) throws RuntimeFailure {
         return find(EngineCall.get("images", StoredReference.inEngine(reference), "json"))
                 .map(LocalImage::read);
+    }
+
+    @Override
+    public Optional<UserIds> userIds(String image, Optional<String> user, String name, Map<String, String> labels)
+            throws RuntimeFailure {
+        return users.resolve(image, user, name, labels);
     }
 
     @Override

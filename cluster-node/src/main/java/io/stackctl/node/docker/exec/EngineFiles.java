@@ -12,6 +12,7 @@ import io.stackctl.node.docker.http.EngineStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
@@ -28,7 +29,29 @@ record EngineFiles(EngineHttp http, String container) {
         return call.with("path", path);
     }
 
+    /** A file or directory, at a path whose last part is no link. */
+    private record Found(String path, ContainerOperations.Kind kind) {}
+
     Optional<ContainerOperations.Kind> fileKind(String path) throws RuntimeFailure {
+        return followLinks(path).map(Found::kind);
+    }
+
+    /** The lines of a small text file, among fragments of the archive's headers, which NUL bytes set apart. Empty if there is no such file. */
+    List<String> lines(String path) throws RuntimeFailure {
+        Optional<Found> file = followLinks(path).filter(found -> found.kind() == ContainerOperations.Kind.FILE);
+        if (file.isEmpty()) {
+            return List.of();
+        }
+        try (var response = http.open(archive(
+                EngineCall.get("containers", container, "archive"), file.get().path()))) {
+            byte[] bytes = response.getBody().readNBytes(EngineLimits.MAX_ACCOUNT_FILE_BYTES);
+            return List.of(new String(bytes, StandardCharsets.UTF_8).split("[\\n\\x00]+", -1));
+        } catch (IOException failure) {
+            throw http.connectionLost(failure);
+        }
+    }
+
+    private Optional<Found> followLinks(String path) throws RuntimeFailure {
         var current = path;
         for (int link = 0; link <= EngineLimits.MAX_SYMLINKS; link++) {
             try (var response = http.open(archive(EngineCall.head("containers", container, "archive"), current))) {
@@ -37,10 +60,11 @@ record EngineFiles(EngineHttp http, String container) {
                         new String(Base64.getDecoder().decode(header), StandardCharsets.UTF_8));
                 long mode = stat.path("mode").asLong(0);
                 if ((mode & LINK) == 0) {
-                    return Optional.of(
+                    return Optional.of(new Found(
+                            current,
                             (mode & DIRECTORY) == 0
                                     ? ContainerOperations.Kind.FILE
-                                    : ContainerOperations.Kind.DIRECTORY);
+                                    : ContainerOperations.Kind.DIRECTORY));
                 }
                 current = stat.path("linkTarget").asString("");
             } catch (RuntimeFailure failure) {
