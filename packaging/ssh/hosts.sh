@@ -26,7 +26,7 @@ in_parallel() {
   for job in $started_jobs; do wait "$job" || return; done
 }
 
-# Each systemd and each engine needs its own cgroup tree.
+# enter_cgroup NAME [MEBIBYTES]: each systemd and each engine needs its own cgroup tree. With a memory limit, it gets no swap.
 enter_cgroup() {
   # shellcheck disable=SC2013 # This process must move, not that of a pipeline.
   for hierarchy in $(awk '$3 ~ /^cgroup/ { print $2 }' /proc/self/mounts); do
@@ -34,7 +34,15 @@ enter_cgroup() {
     for setting in cpuset.cpus cpuset.mems; do
       [ ! -e "$hierarchy/$setting" ] || cat "$hierarchy/$setting" > "$hierarchy/$1/$setting"
     done
+    [ -z "${2-}" ] || limit_memory "$hierarchy/$1" "$2"
     echo 0 > "$hierarchy/$1/cgroup.procs"
+  done
+}
+
+# limit_memory CGROUP MEBIBYTES
+limit_memory() {
+  for setting in "memory.max=$2M" memory.swap.max=0 "memory.limit_in_bytes=$2M" memory.swappiness=0; do
+    [ ! -e "$1/${setting%=*}" ] || echo "${setting#*=}" > "$1/${setting%=*}"
   done
 }
 
@@ -65,6 +73,7 @@ install_system() {
 # systemd-nspawn mounts read-only what the engine must write to.
 awk '$3 ~ /^cgroup/ || $2 == "/sys/devices" { print $2 }' /proc/self/mounts | xargs -n 1 mount -o remount,bind,rw
 mount -o remount,bind,noexec /tmp
+[ ! -e /etc/meminfo ] || mount --bind /etc/meminfo /proc/meminfo
 END
   cat > "$3/etc/systemd/system/remount.service" <<'END'
 [Unit]
@@ -79,23 +88,33 @@ END
 
 suite_of() { case $1 in c) echo trixie ;; e) echo bullseye ;; *) echo bookworm ;; esac; }
 
-# boot HOST: starts it with a fresh system.
+# make_small ROOT MEBIBYTES: the system reports that much memory, and its daemon has the default options, which use more than the tests'.
+make_small() {
+  awk -v size=$(($2 * 1024)) '/^Mem/ { $2 = size } { print }' /proc/meminfo > "$1/etc/meminfo"
+  rm "$1/etc/default/stackd"
+}
+
+# boot HOST [SUITE [MEBIBYTES]]: starts it with a fresh system.
 boot() {
   root=$(mktemp -d -p "$work" --suffix "$1")
   ln -sfn "$root" "$work/$1.root"
-  install_system "$1" "$(suite_of "$1")" "$root"
+  suite=${2:-$(suite_of "$1")}
+  echo "$suite ${3-}" > "$work/$1.kind"
+  install_system "$1" "$suite" "$root"
+  [ -z "${3-}" ] || make_small "$root" "$3"
   power_on "$1" && on "$1" sh -ec 'ufw logging off; ufw limit 22/tcp; ufw --force enable' >/dev/null
 }
 
 # power_on HOST: starts it with the system that it last had.
 power_on() {
-  number=$(echo "$1" | tr a-e 1-5) suite=$(suite_of "$1") root=$(readlink "$work/$1.root")
+  number=$(echo "$1" | tr a-e 1-5) root=$(readlink "$work/$1.root")
+  read -r suite mebibytes < "$work/$1.kind"
   ip netns add "$1"
   attach "$1" eth0 public "192.0.2.1$number"
   attach "$1" eth1 private "10.99.0.1$number"
   ip -netns "$1" route add default via 192.0.2.1
   (
-    enter_cgroup "${work##*/}-$(date +%s%N)$1"
+    enter_cgroup "${work##*/}-$(date +%s%N)$1" "$mebibytes"
     # Nothing reads a passive console, so the progress messages of a slow shutdown would fill it and block systemd.
     SYSTEMD_NSPAWN_API_VFS_WRITABLE=network SYSTEMD_SECCOMP=0 exec systemd-nspawn --quiet --directory "$root" --boot \
       --network-namespace-path "/run/netns/$1" --bind-ro "$SYSTEMS/$suite/mirror:/srv/mirror" --resolv-conf=off --link-journal=no \
