@@ -8,6 +8,7 @@ import io.stackctl.fixtures.engine.TestImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +87,55 @@ class BoundDirectoriesTest {
                     .isEqualTo("two copy image inner ");
 
             writesToSingleFilesSurvive(node);
+        }
+    }
+
+    @Test
+    void filesFromAMacBelongToTheContainersUser() throws IOException {
+        Files.setAttribute(write("key", "secret "), "unix:mode", 0600);
+        write("public", "");
+        write("state.json", "{}");
+        write("cache/seed", "");
+        write("pages/start.txt", "");
+        String compose = """
+                services:
+                  first: %1$s [./pages:/pages, ./data:/data]}
+                  app: %2$s [./key:/key:ro, ./public:/public:ro, ./pages:/pages, ./data:/data, ./state.json:/state.json,
+                      {type: bind, source: ./cache, target: /cache, x-bind: upload},
+                      {type: bind, source: ./own, target: /own, x-owner: "70:71"}], depends_on: [first]}
+                  named: %1$s [./key:/key:ro, ./logs:/logs], user: "nobody:root"}
+                """.formatted(SERVICE, SERVICE.replace(TestImages.BOX, "test/nobody:1"));
+        String file = write("compose.yml", compose).toString();
+        String[] deploy = {"deploy", "--project", "--resolve-image", "never", "--timeout", "2m", "-c", file, "wiki"};
+        try (var engine = TestEngine.start();
+                var node = Installation.founded(root, engine.host())) {
+            String base = engine.client()
+                    .createContainerCmd(TestImages.BOX)
+                    .withCmd("sh")
+                    .exec()
+                    .getId();
+            engine.client()
+                    .commitCmd(base)
+                    .withUser("nobody")
+                    .withRepository("test/nobody")
+                    .withTag("1")
+                    .exec();
+
+            var fromMac = node.runWith(Map.of("STACKCTL_JAVA_OPTIONS", "-Dos.name=Darwin"), deploy);
+
+            assertThat(fromMac.code()).as(fromMac.all()).isZero();
+            assertThat(shell(
+                            node, "app", "cat /key; tee /pages/start.txt /pages/a /data/a /cache/a /state.json < /key"))
+                    .isEqualTo("secret secret ");
+            assertThat(shell(node, "app", "stat -c %u:%g /public /own /data").lines())
+                    .containsExactly("0:0", "70:71", "65534:65534");
+            assertThat(shell(node, "named", "cat /key; stat -c %u:%g /logs").strip())
+                    .isEqualTo("secret 65534:0");
+            assertThat(engine.client().listContainersCmd().withShowAll(true).exec())
+                    .as("the three tasks, and the base of the image")
+                    .hasSize(4);
+            // Linux would report other owners, which are no change.
+            succeed(node, "diff", "--project", "--resolve-image", "never", "--exit-code", "-c", file, "wiki");
         }
     }
 
