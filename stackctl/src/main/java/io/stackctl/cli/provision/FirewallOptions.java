@@ -80,12 +80,16 @@ public final class FirewallOptions {
         publicPorts().forEach(remaining::remove);
         var lines = new ArrayList<String>();
         lines.add("ufw is active on " + String.join(", ", filtered)
-                + ". Ports that it closes stay closed until you list them in --open-ports, or run there:");
-        remaining.forEach(port -> lines.add("  ufw allow " + port + "    # a service publishes this port"));
-        lines.add("  ufw allow PORT/tcp    # for each port that you publish later");
+                + ". Ports that it closes stay closed until you list them in --open-ports, or allow them there.");
+        if (!remaining.isEmpty()) {
+            lines.add("For the ports that services publish:");
+            remaining.forEach(port -> lines.add("  ufw allow " + port));
+        }
+        lines.add("For each port that you publish later:");
+        lines.add("  ufw allow PORT/tcp");
         if (!publicPorts().contains("2377/tcp")) {
-            lines.add(
-                    "  ufw allow proto tcp from CLIENT to any port 2377    # on managers, for laptops and CI that use tcp://");
+            lines.add("On managers, for laptops and CI that connect with tcp:// addresses:");
+            lines.add("  ufw allow proto tcp from CLIENT to any port 2377");
         }
         return lines;
     }
