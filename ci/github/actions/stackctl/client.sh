@@ -111,7 +111,7 @@ fetch_source() {
 }
 
 build() {
-  work=$(mktemp -d "$RUNNER_TEMP/stackctl.XXXXXX")
+  work=$(TMPDIR=$RUNNER_TEMP mktemp -d)
   trap 'rm -rf "$work"' EXIT
   trap 'exit 130' INT TERM
   if has_explicit_source; then

@@ -6,7 +6,7 @@ set -euf
 # shellcheck source=ci/github/actions/stackctl/common.sh
 . "$GITHUB_ACTION_PATH/common.sh"
 
-scratch=$(mktemp -d "$RUNNER_TEMP/stackctl.XXXXXX")
+scratch=$(TMPDIR=$RUNNER_TEMP mktemp -d)
 trap 'rm -rf "$scratch" ${BUILT_CLIENT:+"$BUILT_CLIENT"}' EXIT
 trap 'exit 130' INT TERM
 export STACKCTL_CERTIFICATE="$scratch/job.pem"
