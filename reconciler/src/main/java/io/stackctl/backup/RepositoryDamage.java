@@ -46,11 +46,14 @@ public final class RepositoryDamage {
                 state, repository, status(state, repository).flatMap(BackupStatus::lastSuccess), Optional.of(failure));
     }
 
-    /** Records a successful check of all data. Damage that was found after the check began remains. */
-    public static List<Change> recordIntact(ClusterState state, String repository, Instant startedAt) {
-        if (of(state, repository)
-                .filter(damage -> damage.at().isAfter(startedAt))
-                .isPresent()) {
+    /**
+     * Records a successful check of all data. Damage that was found after the check began remains. The state at that time
+     * tells the two apart, because a wrong clock may have dated the damage.
+     */
+    public static List<Change> recordIntact(
+            ClusterState state, String repository, Instant startedAt, ClusterState atStart) {
+        Optional<Failure> damage = of(state, repository);
+        if (damage.isPresent() && !damage.equals(of(atStart, repository))) {
             return List.of();
         }
         return put(state, repository, Optional.of(startedAt), Optional.empty());

@@ -46,6 +46,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Schedules and retention, for one service with the volumes {@code data} and {@code wal}. */
 class BackupScheduleTest {
@@ -457,19 +459,39 @@ class BackupScheduleTest {
         BackupJob check = checksDue().getFirst();
         finish(30, Optional.empty());
 
+        ClusterState undamaged = state;
         apply(RepositoryDamage.record(state, "offsite", at(31), "bad pack"));
         var saved = state.backupStatuses().get("offsite/volume/data/db.1").orElseThrow();
         assertThat(RepositoryDamage.appliedTo(state, saved).failure()).isPresent();
         finish(90, Optional.empty());
         apply(BackupSchedule.recordResult(state, check, at(91), at(91), Optional.empty()));
-        apply(RepositoryDamage.recordIntact(state, "offsite", at(30)));
+        apply(RepositoryDamage.recordIntact(state, "offsite", at(30), undamaged));
 
         assertThat(checksDue()).isEmpty();
         assertThat(Problems.of(state, at(92)).active())
                 .anyMatch(problem -> problem.message().contains("offsite is damaged"));
-        apply(RepositoryDamage.recordIntact(state, "offsite", at(93)));
+        apply(RepositoryDamage.recordIntact(state, "offsite", at(93), state));
         assertThat(RepositoryDamage.of(state, "offsite")).isEmpty();
         assertThat(checksDue()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-100_000, 100_000})
+    void aCheckClearsOnlyTheDamageThatWasKnownAtItsStartWhateverItsDate(int minute) {
+        repository("offsite", Optional.of("schedule=@hourly"));
+        apply(List.of(new Change.PutSettings(state.settings().withFormat(9))));
+        ClusterState undamaged = state;
+        apply(RepositoryDamage.record(state, "offsite", at(minute), "bad pack"));
+        ClusterState damaged = state;
+
+        assertThat(RepositoryDamage.recordIntact(state, "offsite", at(30), undamaged))
+                .isEmpty();
+        apply(RepositoryDamage.record(state, "offsite", at(minute + 1), "bad pack"));
+        assertThat(RepositoryDamage.recordIntact(state, "offsite", at(30), damaged))
+                .isEmpty();
+
+        apply(RepositoryDamage.recordIntact(state, "offsite", at(30), state));
+        assertThat(RepositoryDamage.of(state, "offsite")).isEmpty();
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.stackctl.backup.BackupJob;
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.backup.RepositoryDamage;
 import io.stackctl.cluster.BackupStatus;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.volume.manager.Refusals;
 import java.io.OutputStream;
@@ -32,10 +33,11 @@ record ReadBack(Operation operation) {
 
     void everything(String repository) throws StatusException, InterruptedException {
         Instant startedAt = Instant.now();
+        ClusterState atStart = operation.state();
         read(repository, Restic::check);
         operation.store(
                 "record the check of " + repository,
-                state -> RepositoryDamage.recordIntact(state, repository, startedAt));
+                state -> RepositoryDamage.recordIntact(state, repository, startedAt, atStart));
     }
 
     void snapshot(BackupSnapshot snapshot) throws StatusException, InterruptedException {
