@@ -70,8 +70,12 @@ public final class CreateClusterCommand implements Callable<Integer> {
         }
         context.printNotice("The cluster and the context " + name + " are set up. Running stackctl doctor.");
         int code = new DoctorCommand(context.inContext(name)).call();
-        context.printNotice(
-                "Next, run `stackctl deploy --project` in a Compose project, and set up backups with `stackctl backup repository add`. The guide is docs/guides/production.md.");
+        context.printNotice(nextSteps(hosts.size()));
         return code;
+    }
+
+    static String nextSteps(int hostCount) {
+        return "Next, run `stackctl deploy --project` in a Compose project, and set up backups with `stackctl backup repository add`."
+                + " The guide is docs/guides/" + (hostCount == 1 ? "one-server.md." : "production.md.");
     }
 }
