@@ -178,9 +178,27 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
         return precedence == 0 ? number(REVISION) : precedence;
     }
 
+    boolean hasPrecedence() {
+        return number(PRECEDENCE) != 0;
+    }
+
+    long revision() {
+        return number(REVISION);
+    }
+
+    BackupSnapshot withPrecedence(long precedence) {
+        return new BackupSnapshot(
+                repository,
+                id,
+                time,
+                subjects,
+                Stream.concat(Stream.of(tag(PRECEDENCE, precedence)), tags.stream())
+                        .toList());
+    }
+
     /** Whether the snapshot was taken after this state of its cluster or of an ancestor. */
     boolean isLaterThan(ClusterState saved) {
-        long ofState = number(PRECEDENCE) == 0 ? saved.revision().value() : saved.precedence();
+        long ofState = hasPrecedence() ? saved.precedence() : saved.revision().value();
         boolean orderIsKnown = precedence() != 0 && precedence() != ofState;
         return orderIsKnown ? precedence() > ofState : time.isAfter(saved.at());
     }

@@ -176,6 +176,22 @@ class WrongClocksTest {
     }
 
     @Test
+    void theBackupsOfAnOlderLeaderKeepTheirPlaceInAClusterThatHasRecovered() {
+        var cluster = new Cluster();
+        BackupSnapshot beforeRecovery = without(cluster.advance(false), "revision|precedence", "revision=150");
+        BackupSnapshot ofNewLeader =
+                without(cluster.advance(false), "revision|precedence", "revision=100", "precedence=20000100");
+        BackupSnapshot ofOldLeader = without(cluster.advance(false), "revision|precedence", "revision=110");
+        BackupSnapshot last =
+                without(cluster.advance(false), "revision|precedence", "revision=120", "precedence=20000120");
+
+        assertThat(SnapshotDates.oldestFirst(
+                        MissingPrecedence.inferredIn(List.of(last, ofOldLeader, ofNewLeader, beforeRecovery))))
+                .map(BackupSnapshot::id)
+                .containsExactly(beforeRecovery.id(), ofNewLeader.id(), ofOldLeader.id(), last.id());
+    }
+
+    @Test
     void aRecoveryUsesTheLastStateAndTheLastVolumesWhateverTheirDates() throws RestoreRefusal {
         var cluster = new Cluster();
         cluster.setClocks(Duration.ofDays(20));

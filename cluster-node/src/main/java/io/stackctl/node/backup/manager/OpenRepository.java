@@ -3,6 +3,7 @@ package io.stackctl.node.backup.manager;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.StatusException;
 import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.backup.MissingPrecedence;
 import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.backup.restic.Restic;
@@ -104,9 +105,9 @@ final class OpenRepository {
     List<BackupSnapshot> snapshots(AbortCheck guard, String... tags) throws StatusException, InterruptedException {
         var required =
                 Stream.concat(Stream.of(BackupSnapshot.MARKER), Stream.of(tags)).toList();
-        return run(guard, () -> new Restic(access()).snapshots(required)).stream()
+        return MissingPrecedence.inferredIn(run(guard, () -> new Restic(access()).snapshots(required)).stream()
                 .flatMap(snapshot -> BackupSnapshot.read(name, snapshot.id(), snapshot.tags()).stream())
-                .toList();
+                .toList());
     }
 
     void use(AbortCheck guard, Action action) throws StatusException, InterruptedException {

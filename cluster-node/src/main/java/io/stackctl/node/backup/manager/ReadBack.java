@@ -45,7 +45,7 @@ record ReadBack(Operation operation) {
         read(
                 snapshot.repository(),
                 restic -> restic.dump(snapshot.id(), "/", OutputStream.nullOutputStream()),
-                listed -> listed.contains(snapshot));
+                listed -> listed.stream().anyMatch(other -> other.id().equals(snapshot.id())));
     }
 
     private void read(String name, OpenRepository.Action action) throws StatusException, InterruptedException {
