@@ -12,6 +12,7 @@ import io.stackctl.rollout.ReplacementBudget.Updatable;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotAvailability.State;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.rollout.SlotWait.Turn;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Mode;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether a serving task may be replaced now, whatever the cause: an update, a rollback, a drain, a label or a
- * rebalance. An instance is valid for one service in one stage.
+ * rebalance. Each rule is a {@link Turn}, and has an answer for a move, for an update and for a handover. An instance is
+ * valid for one service in one stage.
  */
 final class ReplacementGate {
     /** Each holds an address and is scheduled again in every tick, so a spec that fits nowhere is not tried in all slots. */
@@ -57,12 +59,19 @@ final class ReplacementGate {
 
     /** A slot that serves nothing, as on a lost node, is never held back. */
     boolean admits(Place place) {
-        if (!Replacement.hasServingTask(draft, place)) {
-            return true;
-        }
-        boolean failuresAllow = begun < permits().servingSlots()
-                && (isReplacedByRollout(place.occupants().getFirst()) || begun < moves().movable());
-        return failuresAllow && begun < permits().slots() && !awaitsResume(place);
+        return !Replacement.hasServingTask(draft, place)
+                || Stream.of(Turn.values()).noneMatch(rule -> holdsMove(rule, place));
+    }
+
+    private boolean holdsMove(Turn rule, Place place) {
+        return switch (rule) {
+            case PLACEMENT -> false; // The old task serves until the handover.
+            case FAILURES ->
+                begun >= permits().servingSlots()
+                        || (!isReplacedByRollout(place.occupants().getFirst()) && begun >= moves().movable());
+            case PARALLELISM -> begun >= permits().slots();
+            case PAUSE -> awaitsResume(place);
+        };
     }
 
     /** Counts a replacement that was admitted. */
@@ -75,25 +84,43 @@ final class ReplacementGate {
         long unavailable = outdated.stream()
                 .filter(place -> !Replacement.hasServingTask(draft, place))
                 .count();
-        boolean fitsNowhere = policy().onFailure() != Rollout.OnFailure.CONTINUE
+        return (int) Stream.of(Turn.values())
+                .mapToLong(rule -> updatesAllowedBy(rule, unavailable))
+                .min()
+                .orElseThrow();
+    }
+
+    private long updatesAllowedBy(Turn rule, long unavailable) {
+        return switch (rule) {
+            case PLACEMENT -> fitsNowhere() ? unavailable : Integer.MAX_VALUE;
+            case FAILURES -> unavailable + permits().servingSlots();
+            case PARALLELISM -> permits().slots();
+            case PAUSE -> Integer.MAX_VALUE; // The updater takes no step in a paused rollout.
+        };
+    }
+
+    private boolean fitsNowhere() {
+        return policy().onFailure() != Rollout.OnFailure.CONTINUE
                 && unplaced()
                                 .filter(place -> isUpdating(place) && !Replacement.isOnDrainedNode(draft, place))
                                 .count()
                         >= MAX_UNPLACED_UPDATES;
-        return (int) Math.min(
-                permits().slots(), unavailable + (fitsNowhere ? 0 : permits().servingSlots()));
     }
 
     /** Whether a replacement that was admitted may still take over. A rollout withdraws its own if they may not. */
     boolean allowsHandover(Task old, Task next) {
-        if (!Replacement.isServing(draft, old)) {
-            return true;
-        }
-        // This replacement needs the old task's address, but would probably find no node either.
-        if (next.node().isEmpty() && unplaced().findAny().isPresent()) {
-            return false;
-        }
-        return (isReplacedByRollout(old) || moves().allowsHandover(next)) && !collidesWithRetry(next);
+        return !Replacement.isServing(draft, old)
+                || Stream.of(Turn.values()).noneMatch(rule -> holdsHandover(rule, old, next));
+    }
+
+    private boolean holdsHandover(Turn rule, Task old, Task next) {
+        return switch (rule) {
+            // This replacement needs the old task's address, but would probably find no node either.
+            case PLACEMENT -> next.node().isEmpty() && unplaced().findAny().isPresent();
+            case FAILURES -> !isReplacedByRollout(old) && !moves().allowsHandover(next);
+            case PARALLELISM -> collidesWithRetry(next);
+            case PAUSE -> false; // A pause only keeps further replacements from beginning.
+        };
     }
 
     /** Any other task is only moving, even during a rollout. */

@@ -2,11 +2,11 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.LocalVolume;
-import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.rollout.ProgressDeadline;
+import io.stackctl.rollout.SlotWait;
+import io.stackctl.rollout.SlotWait.Turn;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Recognizes the waits that do not count against a task's progress deadline. Each has a limit of its own, so a rollout
+ * Decides which {@link SlotWait}s do not count against a task's progress deadline. Each has a limit of its own, so a rollout
  * still ends. {@link Starter} and {@link Placer} restart the deadline when the wait is over.
  */
 final class StartWaits {
@@ -31,10 +31,29 @@ final class StartWaits {
     }
 
     boolean suspendsDeadline(Place place, Task task) {
-        return waitsForOldTask(place, task)
-                || waitsForOtherSlots(task)
-                || waitsAsRecorded(task)
-                || new StartOrder(draft).waitsForStartingDependency(service, task);
+        // A task can wait for a dependency without having recorded that, for example while it has no node.
+        return SlotWait.of(place, task).stream().anyMatch(wait -> suspends(wait, place, task))
+                || suspends(new SlotWait.Dependency(), place, task);
+    }
+
+    private boolean suspends(SlotWait wait, Place place, Task task) {
+        return switch (wait) {
+            case Turn turn ->
+                switch (turn) {
+                    case PLACEMENT, FAILURES, PARALLELISM -> otherSlotsMakeProgress(task);
+                    case PAUSE -> false;
+                };
+            case SlotWait.OldTask _ -> waitsForOldTask(place, task);
+            case SlotWait.LeaseExpiry _, SlotWait.Transfer _ -> true;
+            case SlotWait.StorageWriter _ -> waitsForStoppingWriter(task);
+            case SlotWait.Restore(var name) ->
+                draft.state().volumes().get(name).stream()
+                        .flatMap(volume -> volume.restores().stream())
+                        .allMatch(this::isRunning);
+            case SlotWait.NamespaceOwner _ -> NamespaceJoins.ownerMayBecomeJoinable(draft, task);
+            case SlotWait.Dependency _ -> new StartOrder(draft).waitsForStartingDependency(service, task);
+            case SlotWait.Obstacle _ -> false;
+        };
     }
 
     private boolean waitsForOldTask(Place place, Task task) {
@@ -44,13 +63,7 @@ final class StartWaits {
     }
 
     /** The {@link ReplacementGate} can keep a prepared task's predecessor for as long as other slots make progress. */
-    private boolean waitsForOtherSlots(Task task) {
-        if (task.desired() != Desired.READY
-                || task.phase() != Phase.READY
-                || task.after().isEmpty()
-                || StartOrder.isBlocked(task)) {
-            return false;
-        }
+    private boolean otherSlotsMakeProgress(Task task) {
         List<Task> tasks = draft.state().tasks().of(service.id()).values().toList();
         Duration longestStop = tasks.stream()
                 .filter(ProgressDeadline::isStopping)
@@ -70,27 +83,6 @@ final class StartWaits {
                 .filter(progress ->
                         isAhead(progress.plus(longestStop).plus(spec.pace().progressDeadline())))
                 .isPresent();
-    }
-
-    private boolean waitsAsRecorded(Task task) {
-        if (task.waitReason().isEmpty()) {
-            return false;
-        }
-        return switch (task.waitReason().get()) {
-            case WaitReason.LeaseHolder holder -> !holder.unstoppable();
-            case WaitReason.Storage _ -> waitsForStoppingWriter(task);
-            case WaitReason.Volume volume -> volume.inProgress();
-            case WaitReason.Restore restore ->
-                draft.state().volumes().get(restore.volume()).stream()
-                        .flatMap(volume -> volume.restores().stream())
-                        .allMatch(this::isRunning);
-            case WaitReason.NamespaceOwner _ -> NamespaceJoins.ownerMayBecomeJoinable(draft, task);
-            case WaitReason.Dependency _,
-                    WaitReason.RestartDelay _,
-                    WaitReason.Unschedulable _,
-                    WaitReason.Network _,
-                    WaitReason.Untyped _ -> false;
-        };
     }
 
     /** Also true if the writer has just ended, because the task then starts later in this tick. */

@@ -12,6 +12,7 @@ import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.rollout.SlotWait;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -76,18 +77,19 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
 
     private static boolean isDeferred(Place place) {
         Task task = place.newest();
-        if (!task.alive() || !task.occupiesSlot()) {
-            return false;
-        }
-        WaitReason reason = task.waitReason().orElse(null);
-        boolean oldTaskIsStopping = task.desired() == Desired.READY
-                && task.after().isPresent()
-                && place.tasks().stream().anyMatch(ProgressDeadline::isStopping);
-        return oldTaskIsStopping
-                || reason instanceof WaitReason.Storage
-                || reason instanceof WaitReason.Restore
-                || (reason instanceof WaitReason.LeaseHolder holder && !holder.unstoppable())
-                || (reason instanceof WaitReason.Volume volume && volume.inProgress());
+        return task.alive()
+                && task.occupiesSlot()
+                && SlotWait.of(place, task).stream().anyMatch(RolloutWaits::defers);
+    }
+
+    private static boolean defers(SlotWait wait) {
+        return switch (wait) {
+            case SlotWait.OldTask(var stopping) -> stopping;
+            case SlotWait.LeaseExpiry _, SlotWait.StorageWriter _, SlotWait.Transfer _, SlotWait.Restore _ -> true;
+            // The other slots or services use this time, so their own waits decide.
+            case SlotWait.Turn _, SlotWait.Dependency _ -> false;
+            case SlotWait.NamespaceOwner _, SlotWait.Obstacle _ -> false;
+        };
     }
 
     /** Empty unless the update delay is running and another replica is left to update. */
