@@ -10,24 +10,36 @@ import java.util.Optional;
  * that a rollout, restart or deadline needs is in the state, so a new leader simply continues to tick.
  */
 public final class Reconciler {
-    /** The stages run in this order, and each sees the changes of the earlier stages. */
+    /**
+     * The stages run in this order, and each sees the changes of the earlier stages. The order follows the life of a task, so
+     * that one transaction can create a task, allow it to start and assign it.
+     */
     private static final List<Stage> STAGES = List.of(
+            // Where the data is comes first, so that no task is replaced or placed before its volumes are recorded.
             new VolumeOwners(),
             new AnonymousVolumeRecorder(),
             new VolumeLocator(),
+            // A promotion needs current standby records, and begins a transfer whose tasks the next stage stops.
             new StandbyRecords(),
             new StandbyPromotions(),
             new VolumeTransfers(),
             new WriterHandover(),
+            // Tasks that must leave or have ended get their successors before the slots are counted. A host's shutdown
+            // follows the moves, because it stops the tasks that have nowhere to go.
             new Evacuator(),
             new HostShutdowns(),
             new Restarter(),
+            // Slots are added and removed before the update, so that it spends no turn on a surplus slot.
             new Replicator(),
             new Updater(),
+            // This precedes the Starter, so that it sees a namespace's owner stop before the owner's next task starts.
             new NamespaceJoins(),
+            // A task needs its addresses to be placed. The Placer follows the Starter, so that a task which need not
+            // wait reaches its agent with the permission to run.
             new Allocator(),
             new Starter(),
             new Placer(),
+            // The load balancers follow the decisions above. Deletion is last, because those stages read ended tasks.
             new Router(),
             new Reaper());
 
