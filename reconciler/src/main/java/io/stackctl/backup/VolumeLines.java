@@ -7,6 +7,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.cluster.lineage.BackupLines.Deletion;
+import io.stackctl.storage.KeptNames;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.volume.VolumeUsers;
 import java.util.ArrayList;
@@ -14,9 +15,6 @@ import java.util.List;
 
 /** Ends a volume's line of backups when its data is deleted or abandoned. */
 public final class VolumeLines {
-    /** Separates a volume's name from the time, in the name under which a restore keeps the replaced data. */
-    public static final String REPLACED_INFIX = ".replaced-";
-
     /** Bounded because every change rewrites the settings in full. */
     private static final int MAX_DELETIONS = 500;
 
@@ -75,7 +73,7 @@ public final class VolumeLines {
         return Feature.BACKUP_LINES.existsIn(state.settings().format())
                 && !state.backupRepositories().isEmpty()
                 && !outdated
-                && !copy.name().contains(REPLACED_INFIX);
+                && !copy.name().contains(KeptNames.REPLACED_INFIX);
     }
 
     private static BackupLines linesWith(ClusterState state, Deletion deletion) {

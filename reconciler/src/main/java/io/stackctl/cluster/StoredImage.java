@@ -29,6 +29,9 @@ public record StoredImage(
     /** The first log format that records images. Every daemon that supports this format can also load stored images. */
     public static final int FORMAT = 7;
 
+    /** The stack name that marks an image as usable by every stack. */
+    public static final String SHARED = "";
+
     /** A config or an uncompressed layer. {@code digest} is its SHA-256 in hexadecimal. */
     public record Blob(String digest, long size) {}
 

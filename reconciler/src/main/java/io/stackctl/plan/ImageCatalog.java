@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Decides which stored images a stack may use, and how long they are kept. */
 public final class ImageCatalog {
     /** The stack name that marks an image as usable by every stack. */
-    public static final String SHARED = "";
+    public static final String SHARED = StoredImage.SHARED;
 
     private static final String STACK_LABEL = "com.docker.stack.namespace";
 

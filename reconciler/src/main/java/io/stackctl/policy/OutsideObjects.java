@@ -3,7 +3,6 @@ package io.stackctl.policy;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StoredImage;
-import io.stackctl.plan.ImageCatalog;
 import io.stackctl.policy.Permission.Kind;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
@@ -260,7 +259,7 @@ final class OutsideObjects {
                 .toList();
         return StoredReference.parse(reference).isPresent()
                 && (owners.isEmpty()
-                        || owners.contains(ImageCatalog.SHARED)
+                        || owners.contains(StoredImage.SHARED)
                         || owners.stream().anyMatch(ownership.isCallerStack()));
     }
 

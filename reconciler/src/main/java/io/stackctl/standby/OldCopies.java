@@ -1,6 +1,5 @@
 package io.stackctl.standby;
 
-import io.stackctl.backup.VolumeLines;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
@@ -8,6 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.cluster.standby.StandbyState.OldCopy;
+import io.stackctl.storage.KeptNames;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class OldCopies {
                 state,
                 (volume, old) -> Optional.of(kept.stream()
                         .filter(name -> old.hasOriginalNameOn(node.value())
-                                && name.startsWith(volume + VolumeLines.REPLACED_INFIX))
+                                && name.startsWith(volume + KeptNames.REPLACED_INFIX))
                         .findFirst()
                         .map(name -> new OldCopy(old.failover(), Optional.of(name)))
                         .orElse(old)));

@@ -1,6 +1,5 @@
 package io.stackctl.node.backup.agent;
 
-import io.stackctl.backup.VolumeLines;
 import io.stackctl.node.agent.volume.FileSystemCalls;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.EngineVolumes;
@@ -8,6 +7,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.SwapObstacles;
 import io.stackctl.node.volume.mirror.Scratch;
+import io.stackctl.storage.KeptNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ record DirectoryTarget(EngineVolumes engine, Scratch scratch, String hostPath, P
 
     @Override
     public void requireRoomToKeep() throws IOException {
-        String prefix = sibling(VolumeLines.REPLACED_INFIX).toString();
+        String prefix = sibling(KeptNames.REPLACED_INFIX).toString();
         try (var siblings = Files.list(parent())) {
             if (siblings.filter(other -> other.toString().startsWith(prefix)).count()
                     >= BackupLimits.MAX_REPLACED_COPIES) {

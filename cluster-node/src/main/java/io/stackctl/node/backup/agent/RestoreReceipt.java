@@ -1,8 +1,8 @@
 package io.stackctl.node.backup.agent;
 
-import io.stackctl.backup.VolumeLines;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.store.DurableFiles;
+import io.stackctl.storage.KeptNames;
 import io.stackctl.wire.proto.VolumeRestore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,7 +67,7 @@ record RestoreReceipt(String source, String fingerprint, String keptSuffix) {
 
     private static boolean belongsTo(String name, String nested) {
         return (name + "/").startsWith(nested + "/")
-                || name.startsWith(nested + VolumeLines.REPLACED_INFIX)
+                || name.startsWith(nested + KeptNames.REPLACED_INFIX)
                 || name.startsWith(nested + DirectoryTarget.STAGING_SUFFIX);
     }
 

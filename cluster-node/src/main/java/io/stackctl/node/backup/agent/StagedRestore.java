@@ -1,6 +1,5 @@
 package io.stackctl.node.backup.agent;
 
-import io.stackctl.backup.VolumeLines;
 import io.stackctl.node.agent.volume.FileSystemCalls;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.backup.restic.Restic;
@@ -9,6 +8,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.mirror.Scratch;
+import io.stackctl.storage.KeptNames;
 import io.stackctl.wire.proto.VolumeRestore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,7 +162,7 @@ final class StagedRestore implements AutoCloseable {
     }
 
     private static String suffix(Instant time) {
-        return VolumeLines.REPLACED_INFIX + TIMESTAMP.format(time);
+        return KeptNames.REPLACED_INFIX + TIMESTAMP.format(time);
     }
 
     private void requireReplaceable() throws IOException, RuntimeFailure {

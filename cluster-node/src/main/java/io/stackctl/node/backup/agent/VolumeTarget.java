@@ -1,6 +1,5 @@
 package io.stackctl.node.backup.agent;
 
-import io.stackctl.backup.VolumeLines;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.EngineVolumes;
@@ -10,6 +9,7 @@ import io.stackctl.node.volume.files.SwapObstacles;
 import io.stackctl.node.volume.mirror.Scratch;
 import io.stackctl.node.volume.sync.Lineage;
 import io.stackctl.spec.Namespace;
+import io.stackctl.storage.KeptNames;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.VolumeRestore;
 import java.io.IOException;
@@ -63,7 +63,7 @@ record VolumeTarget(EngineVolumes engine, UsedVolumes used, Scratch scratch, Vol
 
     @Override
     public void requireRoomToKeep() throws IOException, RuntimeFailure {
-        String prefix = command.getName() + VolumeLines.REPLACED_INFIX;
+        String prefix = command.getName() + KeptNames.REPLACED_INFIX;
         if (engine.list().stream()
                         .filter(other -> other.name().startsWith(prefix))
                         .count()

@@ -17,6 +17,7 @@ import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.standby.OldCopies;
+import io.stackctl.storage.KeptNames;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.ExportVolumeRequest;
@@ -101,7 +102,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase implements 
                 }
                 LOG.info("removed volume {} on node {}", name, VolumeReasons.name(publisher.state(), node));
             }
-            if (name.contains(VolumeLines.REPLACED_INFIX)) {
+            if (name.contains(KeptNames.REPLACED_INFIX)) {
                 new ChangeVolumes(reason, (state, _) -> OldCopies.recordRemoval(state, node, name))
                         .applyAndAwait(loop, publisher);
             }

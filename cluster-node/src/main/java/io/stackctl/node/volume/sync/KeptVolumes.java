@@ -1,11 +1,11 @@
 package io.stackctl.node.volume.sync;
 
-import io.stackctl.backup.VolumeLines;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.files.StagedCopy;
 import io.stackctl.spec.Namespace;
+import io.stackctl.storage.KeptNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ public record KeptVolumes(EngineVolumes engine, String volume) {
 
     /** The volume whose data {@code name} keeps, or {@code name} itself. */
     public static String original(String name) {
-        int end = name.lastIndexOf(VolumeLines.REPLACED_INFIX);
+        int end = name.lastIndexOf(KeptNames.REPLACED_INFIX);
         return end > 0 ? name.substring(0, end) : name;
     }
 
@@ -53,7 +53,7 @@ public record KeptVolumes(EngineVolumes engine, String volume) {
     }
 
     private String prefix() {
-        return volume + VolumeLines.REPLACED_INFIX;
+        return volume + KeptNames.REPLACED_INFIX;
     }
 
     VolumeDirectory directory() throws IOException, RuntimeFailure {

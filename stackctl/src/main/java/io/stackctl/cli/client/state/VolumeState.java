@@ -1,6 +1,6 @@
 package io.stackctl.cli.client.state;
 
-import io.stackctl.backup.VolumeLines;
+import io.stackctl.storage.KeptNames;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public record VolumeState(
 
     /** Whether the copy is earlier data that a move, a failover or a restore kept, and that no service uses. */
     public boolean isLeftover(Copy copy) {
-        return copy.status().equals("old") || (name.contains(VolumeLines.REPLACED_INFIX) && services.isEmpty());
+        return copy.status().equals("old") || (name.contains(KeptNames.REPLACED_INFIX) && services.isEmpty());
     }
 
     /** The standby's copy is not an engine volume, so it is not among {@link #copies}. */
