@@ -10,6 +10,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.SlotAvailability;
+import io.stackctl.rollout.SlotWait;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.Colocation;
@@ -168,9 +169,9 @@ final class NamespaceJoins implements Stage {
         if (awaited.isEmpty()) {
             return true;
         }
-        Optional<Service> owner = findOwner(draft, task, awaited.get());
-        // Exclude owners that join namespaces too, or two that join each other would wait forever.
-        return owner.isPresent() && isRolling(owner.get()) && !joinsNamespaces(draft.spec(owner.get()));
+        return findOwner(draft, task, awaited.get())
+                .filter(owner -> SlotWait.NamespaceOwner.isLimitedByRollout(owner, draft.spec(owner)))
+                .isPresent();
     }
 
     private static Optional<String> awaitedOwner(TickDraft draft, Task task) {

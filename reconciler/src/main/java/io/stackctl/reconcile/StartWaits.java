@@ -1,7 +1,6 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Desired;
-import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.ProgressDeadline;
@@ -46,10 +45,7 @@ final class StartWaits {
             case SlotWait.OldTask _ -> waitsForOldTask(place, task);
             case SlotWait.LeaseExpiry _, SlotWait.Transfer _ -> true;
             case SlotWait.StorageWriter _ -> waitsForStoppingWriter(task);
-            case SlotWait.Restore(var name) ->
-                draft.state().volumes().get(name).stream()
-                        .flatMap(volume -> volume.restores().stream())
-                        .allMatch(this::isRunning);
+            case SlotWait.Restore restore -> !restore.isStalled(draft.state());
             case SlotWait.NamespaceOwner _ -> NamespaceJoins.ownerMayBecomeJoinable(draft, task);
             case SlotWait.Dependency _ -> new StartOrder(draft).waitsForStartingDependency(service, task);
             case SlotWait.Obstacle _ -> false;
@@ -91,11 +87,6 @@ final class StartWaits {
         return writer.isEmpty()
                 || (ProgressDeadline.isStopping(writer.get())
                         && isAhead(ProgressDeadline.of(spec, task).plus(timeToStop(writer.get()))));
-    }
-
-    /** A restore that has failed or has no node is retried without limit. */
-    private boolean isRunning(LocalVolume.Restore restore) {
-        return restore.error().isEmpty() && restore.to().isPresent() && !draft.isLost(restore.to());
     }
 
     private Duration timeToStop(Task task) {

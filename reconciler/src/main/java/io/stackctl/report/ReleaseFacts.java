@@ -7,6 +7,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Workload;
+import io.stackctl.rollout.SlotWait;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.view.StackPhase;
@@ -98,7 +99,8 @@ public record ReleaseFacts(
                 service.stack().flatMap(id -> state.stacks().get(id)).map(Stack::name),
                 service.previous().flatMap(version -> state.specs().get(new SpecKey(service.id(), version))),
                 Immutable.emptyMap(),
-                state.quarantines().get(Workload.of(service)));
+                state.quarantines().get(Workload.of(service)),
+                SlotWait.Restore.stalledVolumes(state, service));
     }
 
     private static SortedMap<SpecKey, ServiceSpec> specsOfTasks(ClusterState state, StackStatus status) {

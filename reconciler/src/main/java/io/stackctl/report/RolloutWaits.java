@@ -18,6 +18,7 @@ import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.spec.project.SharedNamespaces;
 import io.stackctl.text.BriefDuration;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +47,7 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                 .anyMatch(service -> service.service().progress() instanceof Progress.Rolling rolling
                         && (delayEnd(service, rolling).isPresent()
                                 || waitsForDependency(service, new TreeSet<>())
-                                || Place.all(service.tasks()).stream().anyMatch(RolloutWaits::isDeferred)));
+                                || Place.all(service.tasks()).stream().anyMatch(place -> isDeferred(service, place))));
     }
 
     /** Whether a direct or indirect dependency in a stack is rolling out, or is a migration that is running. */
@@ -75,21 +76,29 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                 && delayEnd(service, rolling).isPresent();
     }
 
-    private static boolean isDeferred(Place place) {
+    private boolean isDeferred(ServiceState service, Place place) {
         Task task = place.newest();
         return task.alive()
                 && task.occupiesSlot()
-                && SlotWait.of(place, task).stream().anyMatch(RolloutWaits::defers);
+                && SlotWait.of(place, task).stream().anyMatch(wait -> defers(service, wait));
     }
 
-    private static boolean defers(SlotWait wait) {
+    private boolean defers(ServiceState service, SlotWait wait) {
         return switch (wait) {
             case SlotWait.OldTask(var stopping) -> stopping;
-            case SlotWait.LeaseExpiry _, SlotWait.StorageWriter _, SlotWait.Transfer _, SlotWait.Restore _ -> true;
+            case SlotWait.LeaseExpiry _, SlotWait.StorageWriter _, SlotWait.Transfer _ -> true;
+            case SlotWait.Restore(var volume) -> !service.stalledRestores().contains(volume);
+            case SlotWait.NamespaceOwner(var owner) -> isLimitedByRolloutOf(owner, service);
             // The other slots or services use this time, so their own waits decide.
             case SlotWait.Turn _, SlotWait.Dependency _ -> false;
-            case SlotWait.NamespaceOwner _, SlotWait.Obstacle _ -> false;
+            case SlotWait.Obstacle _ -> false;
         };
+    }
+
+    private boolean isLimitedByRolloutOf(String ownerName, ServiceState joiner) {
+        return status.services().stream()
+                .filter(owner -> owner.name().equals(ownerName) && SharedNamespaces.joins(joiner.spec(), owner.spec()))
+                .anyMatch(owner -> SlotWait.NamespaceOwner.isLimitedByRollout(owner.service(), owner.spec()));
     }
 
     /** Empty unless the update delay is running and another replica is left to update. */
@@ -147,7 +156,7 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                         : " is " + TaskDescriptions.state(task, service))
                 + (reason.isEmpty() ? "" : " (" + reason + ")");
         boolean awaitsPermission = task.desired() == Desired.READY && task.phase() == Phase.READY;
-        if (awaitsPermission || task.waitsFor(WaitReason.Dependency.class) || isDeferred(place)) {
+        if (awaitsPermission || task.waitsFor(WaitReason.Dependency.class) || isDeferred(service, place)) {
             return state;
         }
         Optional<Instant> timeout = revision.flatMap(StackRevision::deadline)

@@ -23,6 +23,7 @@ import java.util.SortedMap;
  * @param virtualIps its virtual IPs by network ID, such as {@code 10.0.1.5/24}
  * @param quarantine present if the leader skips the service's stack, or the standalone service itself, because it
  *     triggered a bug
+ * @param stalledRestores the volumes for which its tasks wait, and whose restore has failed or has no node
  */
 public record ServiceState(
         Service service,
@@ -31,8 +32,10 @@ public record ServiceState(
         Optional<String> stackName,
         Optional<ServiceSpec> previousSpec,
         SortedMap<String, String> virtualIps,
-        Optional<Quarantine> quarantine) {
+        Optional<Quarantine> quarantine,
+        List<String> stalledRestores) {
     public ServiceState {
+        stalledRestores = List.copyOf(stalledRestores);
         tasks = List.copyOf(tasks);
         virtualIps = Immutable.sorted((Map<String, String>) virtualIps);
     }
@@ -43,7 +46,7 @@ public record ServiceState(
             List<Task> tasks,
             Optional<String> stackName,
             Optional<ServiceSpec> previousSpec) {
-        this(service, spec, tasks, stackName, previousSpec, Immutable.emptyMap(), Optional.empty());
+        this(service, spec, tasks, stackName, previousSpec, Immutable.emptyMap(), Optional.empty(), List.of());
     }
 
     /** Returns the distinct quarantines that apply to these services. */

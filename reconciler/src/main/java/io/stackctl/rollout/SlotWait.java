@@ -1,10 +1,17 @@
 package io.stackctl.rollout;
 
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.SharedNamespaces;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,10 +47,48 @@ public sealed interface SlotWait {
     record Transfer() implements SlotWait {}
 
     /** A volume is to be restored from a backup. */
-    record Restore(String volume) implements SlotWait {}
+    record Restore(String volume) implements SlotWait {
+        /** Whether the restore has failed or has no node. It is then retried without limit, so the deadline must run. */
+        public boolean isStalled(ClusterState state) {
+            return state.volumes().get(volume).stream()
+                    .flatMap(found -> found.restores().stream())
+                    .anyMatch(restore -> !isRunning(state, restore));
+        }
+
+        private static boolean isRunning(ClusterState state, LocalVolume.Restore restore) {
+            return restore.error().isEmpty()
+                    && restore.to()
+                            .flatMap(state.nodes()::get)
+                            .filter(node -> node.status().state() != Node.State.DOWN)
+                            .isPresent();
+        }
+
+        /** The volumes whose stalled restores the service's tasks wait for. A client cannot derive these from the tasks. */
+        public static List<String> stalledVolumes(ClusterState state, Service service) {
+            return state.tasks()
+                    .of(service.id())
+                    .values()
+                    .flatMap(task -> task.waitReason().map(SlotWait::recordedAs).stream())
+                    .filter(Restore.class::isInstance)
+                    .map(Restore.class::cast)
+                    .filter(restore -> restore.isStalled(state))
+                    .map(Restore::volume)
+                    .distinct()
+                    .toList();
+        }
+    }
 
     /** The service whose Linux namespaces the task joins has no joinable task on the node. */
-    record NamespaceOwner(String service) implements SlotWait {}
+    record NamespaceOwner(String service) implements SlotWait {
+        /**
+         * Whether the owner's rollout limits the wait. An owner that joins namespaces itself is excluded, or two that join
+         * each other would wait forever.
+         */
+        public static boolean isLimitedByRollout(Service owner, ServiceSpec spec) {
+            return owner.progress() instanceof Progress.Rolling
+                    && SharedNamespaces.of(spec).isEmpty();
+        }
+    }
 
     /** A {@code depends_on} condition is not met. */
     record Dependency() implements SlotWait {}

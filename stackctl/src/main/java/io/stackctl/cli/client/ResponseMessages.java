@@ -77,7 +77,8 @@ public final class ResponseMessages {
                     Pairs.fromMessages(message.getVirtualAddressesList()),
                     message.hasQuarantine()
                             ? Optional.of(QuarantineCodec.fromMessage(message.getQuarantine()))
-                            : Optional.empty()));
+                            : Optional.empty(),
+                    message.getStalledRestoresList()));
         }
         return services;
     }

@@ -15,6 +15,7 @@ import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.control.loop.RootRotation;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.rollout.SlotWait;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -256,7 +257,8 @@ public final class Listings {
     private ServiceStateMessage service(Service service, SortedSet<String> nodes) {
         var message = ServiceStateMessage.newBuilder()
                 .setService(ServiceCodec.toMessage(service))
-                .setSpec(SpecCodec.toMessage(state.spec(service)));
+                .setSpec(SpecCodec.toMessage(state.spec(service)))
+                .addAllStalledRestores(SlotWait.Restore.stalledVolumes(state, service));
         service.stack().flatMap(id -> state.stacks().get(id)).map(Stack::name).ifPresent(message::setStackName);
         quarantines.get(Workload.of(service)).map(QuarantineCodec::toMessage).ifPresent(message::setQuarantine);
         service.addresses()
