@@ -8,6 +8,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.PortReadiness;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.ReplacementBudget.Updatable;
 import io.stackctl.rollout.RestartRules;
@@ -277,6 +278,11 @@ final class RolloutStep {
             fail(targets.failure().get());
             return;
         }
+        Optional<RolloutCause> cutOff = cutOffClients();
+        if (cutOff.isPresent() && !toleratesFailures()) {
+            fail(cutOff.get());
+            return;
+        }
         boolean tooManyNeverStarted = budget.exceedsFailureRatio(failedForGood());
         if (tooManyNeverStarted && outcome instanceof Progress.Paused paused && !paused.userRequested()) {
             Optional<Release> release = releaseUndoneByFailure();
@@ -285,7 +291,24 @@ final class RolloutStep {
                 return;
             }
         }
+        PortReadiness.withWarnings(
+                        draft.state(),
+                        service,
+                        rolling,
+                        slots.all().stream().map(SlotRolloutState::place).toList())
+                .forEach(draft::put);
         draft.put(List.of(new Change.PutService(service.with(outcome))));
+    }
+
+    /** A new task gets traffic before it listens if no other serves, so its ports are judged only now. */
+    private Optional<RolloutCause> cutOffClients() {
+        return slots.all().stream()
+                .map(slot -> slot.place().newest())
+                .filter(task -> Replacement.isServing(draft, task)
+                        && RolloutMonitor.createdByRollout(draft, service, rolling, task))
+                .flatMap(task -> PortReadiness.cutOff(draft.state(), service, task).stream())
+                .findFirst()
+                .map(reason -> new RolloutCause.Unrecognized("a new task is " + reason, false));
     }
 
     /** Replaces up to {@code limit} slots. Those that are not serving come first, because that causes no downtime. */

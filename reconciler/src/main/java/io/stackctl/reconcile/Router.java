@@ -76,10 +76,11 @@ final class Router implements Stage {
 
     /** If no other task serves, waiting could only prolong the outage. */
     private static boolean awaitsReadiness(TickDraft draft, Service service, Place place, Task task) {
-        return PortReadiness.presumedReadyAt(draft.state(), service, place, task)
+        boolean waits = PortReadiness.cutOff(draft.state(), service, task).isPresent()
+                || PortReadiness.presumedReadyAt(draft.state(), service, place, task)
                         .filter(time -> !hasPassed(draft, service, time))
-                        .isPresent()
-                && othersServe(draft, service);
+                        .isPresent();
+        return waits && othersServe(draft, service);
     }
 
     /** Whether other nodes will forward connections for the task to its node, which must be ready to accept them. */

@@ -6,6 +6,8 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.port.TargetChange;
+import io.stackctl.rollout.NetworkSidecars;
+import io.stackctl.rollout.PortReadiness;
 import io.stackctl.rollout.Thresholds;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +38,16 @@ record TargetCheck(boolean waiting, Optional<RolloutCause> failure) {
             return PASSED;
         }
         Instant editedAt = Collections.max(List.of(rolling.startedAt(), service.updatedAt()));
+        List<Service> sidecars = NetworkSidecars.of(draft.state(), service).stream()
+                .filter(sidecar -> isReplacedSince(draft, sidecar, editedAt))
+                .toList();
+        if (sidecars.stream().anyMatch(sidecar -> NetworkSidecars.awaitsOwner(draft.state(), sidecar, service))) {
+            return PASSED;
+        }
+        boolean rollingBack = PortReadiness.isRollingBack(draft.state(), service);
+        Duration sidecarWait = rollingBack
+                ? Thresholds.LISTEN_WAIT
+                : draft.spec(service).pace().progressDeadline();
         boolean waiting = false;
         for (Task task : keptTasks(draft, service)) {
             for (TargetChange change : changes) {
@@ -44,14 +56,29 @@ record TargetCheck(boolean waiting, Optional<RolloutCause> failure) {
                 }
                 if (!task.status().activity().ports().closed().contains(change.to())) {
                     waiting |= !SlotRolloutStates.hasPassed(draft, service, editedAt.plus(REPORT_TIMEOUT));
-                } else if (SlotRolloutStates.hasPassed(draft, service, listenDeadline(task, editedAt))) {
-                    return new TargetCheck(false, Optional.of(cause(change)));
-                } else {
+                    continue;
+                }
+                Instant deadline = sidecars.isEmpty() ? listenDeadline(task, editedAt) : editedAt.plus(sidecarWait);
+                if (!SlotRolloutStates.hasPassed(draft, service, deadline)) {
                     waiting = true;
+                } else if (!rollingBack) {
+                    return new TargetCheck(false, Optional.of(cause(change)));
                 }
             }
         }
         return new TargetCheck(waiting, Optional.empty());
+    }
+
+    private static boolean isReplacedSince(TickDraft draft, Service sidecar, Instant editedAt) {
+        return sidecar.progress() instanceof Progress.Rolling
+                || draft.state()
+                        .tasks()
+                        .of(sidecar.id())
+                        .values()
+                        .anyMatch(task -> task.status()
+                                .runningSince()
+                                .filter(editedAt::isBefore)
+                                .isPresent());
     }
 
     private static List<Task> keptTasks(TickDraft draft, Service service) {

@@ -8,7 +8,9 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.rollout.PortReadiness;
 import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotHealth;
@@ -148,8 +150,14 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
 
     private String startWait(ServiceState service, Progress.Rolling rolling, Place place) {
         Task task = place.newest();
+        Optional<String> portWait = portWait(service, task);
+        if (portWait.isPresent()) {
+            return portWait.get();
+        }
         String reason = TaskDescriptions.progressReason(task, service, status.nodes(), status.at());
-        boolean awaitsHealth = task.status().activity().isProcessStarted() && TaskDescriptions.hasHealthcheck(service);
+        boolean awaitsHealth = task.status().activity().isProcessStarted()
+                && !PortReadiness.isHeld(task)
+                && TaskDescriptions.hasHealthcheck(service);
         String state = label(task)
                 + (awaitsHealth
                         ? " has not passed its health check yet"
@@ -165,6 +173,29 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                         && ProjectLifecycle.applies(service.spec()));
         return state + "; it fails in " + until(ProgressDeadline.of(service.spec(), rolling, task, timeout))
                 + " at the latest";
+    }
+
+    /** The wait of a running replacement for a port on which an older task listened. */
+    private Optional<String> portWait(ServiceState service, Task task) {
+        boolean awaitsTraffic = task.phase() == Phase.RUNNING
+                && task.serving() instanceof Serving.Pending pending
+                && !pending.entering();
+        if (!awaitsTraffic || task.status().error().isPresent()) {
+            return Optional.empty();
+        }
+        ListeningPorts ports = task.status().activity().ports();
+        Duration limit = PortReadiness.portWait(
+                service.spec(), ports.open().isEmpty() && !ports.closed().isEmpty());
+        Optional<Instant> end =
+                task.status().runningSince().map(since -> since.plus(limit)).filter(status.at()::isBefore);
+        return service.tasks().stream()
+                .filter(other -> other.serving() instanceof Serving.In
+                        && !other.version().equals(task.version()))
+                .flatMap(other -> other.status().activity().ports().reachable().stream())
+                .filter(port -> !ports.reachable().contains(port))
+                .findFirst()
+                .flatMap(port -> end.map(time -> label(task) + " is not listening yet as the previous task did on port "
+                        + port + "; the update continues in " + until(time) + " at the latest"));
     }
 
     private Optional<String> monitorWait(ServiceState service, Progress.Rolling rolling, Place place) {

@@ -10,10 +10,9 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
-import io.stackctl.port.TargetPorts;
+import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
-import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,30 +28,115 @@ public final class PortReadiness {
 
     /** Returns the status to record for an agent's report. The agent reports again whenever the task's ports change. */
     public static Status judge(ClusterState state, Task task, Status report) {
-        boolean becomesReady = report.phase() == Phase.RUNNING && task.phase().compareTo(Phase.RUNNING) < 0;
-        List<Integer> closed = report.activity().ports().closed();
-        if (!becomesReady || closed.isEmpty()) {
+        boolean becomesReady = task.phase().compareTo(Phase.RUNNING) < 0;
+        ListeningPorts ports = report.activity().ports();
+        if (report.phase() != Phase.RUNNING
+                || (ports.closed().isEmpty() && ports.loopback().isEmpty())) {
             return report;
+        }
+        if (!becomesReady) {
+            return state.services()
+                    .get(task.service())
+                    .filter(_ -> task.serving() instanceof Serving.Pending
+                            && report.storedError().isEmpty())
+                    .flatMap(service -> lateLoss(state, service, task, ports))
+                    .map(loss -> withError(report, Phase.RUNNING, report.activity(), loss))
+                    .orElse(report);
         }
         return state.services()
                 .get(task.service())
-                .flatMap(service -> awaitedPort(state, service, task, closed))
-                .map(port -> stillStarting(report, port))
+                .flatMap(service ->
+                        conclusiveLoss(state, service, task, ports).filter(_ -> !sidecarAwaits(state, service)))
+                .map(loss -> withError(report, Phase.STARTING, TaskActivity.PROCESS_STARTED.with(ports), loss))
                 .orElse(report);
     }
 
-    private static Optional<Integer> awaitedPort(ClusterState state, Service service, Task task, List<Integer> closed) {
+    private static Optional<PortLoss> conclusiveLoss(
+            ClusterState state, Service service, Task task, ListeningPorts ports) {
         ServiceSpec own = state.spec(task.spec());
         if (isRollingBack(state, service)) {
             // The restored version may never have had the port, so only the rejected version waits without a limit.
-            return state.spec(service).keepsTasksOf(own) ? Optional.empty() : Optional.of(closed.getFirst());
+            return state.spec(service).keepsTasksOf(own) ? Optional.empty() : lossOfRejectedVersion(task, ports);
         }
         return predecessor(state, state.tasks().of(service.id()).values(), task)
                 .or(() -> servingPeers(state, service)
                         .filter(peer ->
                                 state.spec(service).keepsTasksOf(own) && !own.keepsTasksOf(state.spec(peer.spec())))
                         .findFirst())
-                .flatMap(previous -> lostPort(state, service, previous, closed));
+                .flatMap(previous -> PortLoss.firstConclusive(PortLoss.between(state, service, previous, ports)));
+    }
+
+    /**
+     * Why clients cannot reach a running replacement. A task without a health check or a published port runs before it
+     * listens, so {@link #judge} cannot keep it from running.
+     */
+    public static Optional<String> cutOff(ClusterState state, Service service, Task task) {
+        return lateLoss(state, service, task, task.status().activity().ports())
+                .map(loss -> error(loss).text());
+    }
+
+    private static Optional<PortLoss> lateLoss(ClusterState state, Service service, Task task, ListeningPorts ports) {
+        boolean unfinished =
+                service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused;
+        if (!unfinished || ports.loopback().isEmpty() || !ports.reachable().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isCurrent = state.spec(service).keepsTasksOf(state.spec(task.spec()));
+        if (isCurrent && (isRollingBack(state, service) || sidecarAwaits(state, service))) {
+            return Optional.empty();
+        }
+        return predecessor(state, state.tasks().of(service.id()).values(), task)
+                .or(() -> servingPeers(state, service).findFirst())
+                .filter(previous -> previous.serving() instanceof Serving.In
+                        || task.version().equals(service.version()))
+                .flatMap(previous -> PortLoss.firstConclusive(PortLoss.between(state, service, previous, ports)));
+    }
+
+    private static Optional<PortLoss> lossOfRejectedVersion(Task task, ListeningPorts ports) {
+        boolean staysCutOff = isHeld(task) && ports.reachable().isEmpty();
+        return Stream.concat(ports.closed().stream(), ports.loopback().stream().filter(_ -> staysCutOff))
+                .findFirst()
+                .map(port -> new PortLoss(
+                        port, ports.closed().contains(port), ports.loopback().contains(port), true));
+    }
+
+    /** Whether the agent has reported the task as ready, and only a lost port keeps it from running. */
+    public static boolean isHeld(Task task) {
+        return task.phase() == Phase.STARTING
+                && task.status().activity().ports().isKnown();
+    }
+
+    private static boolean sidecarAwaits(ClusterState state, Service owner) {
+        return NetworkSidecars.of(state, owner).stream()
+                .anyMatch(sidecar -> NetworkSidecars.awaitsOwner(state, sidecar, owner));
+    }
+
+    /** Returns the serving tasks of a finished update that lack a port of their predecessors, each with a warning. The agent's next report removes it. */
+    public static List<Task> withWarnings(
+            ClusterState state, Service service, Progress.Rolling rolling, List<Place> places) {
+        if (isRollingBack(state, service) || service.previous().isEmpty()) {
+            return List.of();
+        }
+        return places.stream()
+                .filter(place -> place.newest().serving() instanceof Serving.In
+                        && place.newest().creationOrder().compareTo(rolling.startPosition()) >= 0)
+                .flatMap(place -> withWarning(state, service, place).stream())
+                .toList();
+    }
+
+    private static Optional<Task> withWarning(ClusterState state, Service service, Place place) {
+        Task task = place.newest();
+        Status status = task.status();
+        return predecessor(state, place.tasks().stream(), task)
+                .flatMap(previous -> PortLoss.between(
+                                state, service, previous, status.activity().ports())
+                        .stream()
+                        .findFirst())
+                .map(loss -> TaskWarning.other(loss.description()))
+                .filter(warning -> !status.warnings().contains(warning.text()))
+                .map(warning -> Stream.concat(status.typedWarnings().stream(), Stream.of(warning))
+                        .toList())
+                .map(warnings -> task.reporting(status.withTypedWarnings(warnings)));
     }
 
     /**
@@ -66,53 +150,65 @@ public final class PortReadiness {
         }
         return predecessor(state, place.tasks().stream(), task)
                 .or(() -> servingPeers(state, service).findFirst())
-                .flatMap(previous -> waitLimit(state, service, previous, task))
-                .flatMap(limit -> task.status().runningSince().map(since -> since.plus(limit)));
+                .flatMap(previous -> Stream.concat(
+                                portWaitEnd(state, service, previous, task).stream(),
+                                exitWaitEnd(state, service, previous, task).stream())
+                        .max(Comparator.naturalOrder()));
     }
 
-    private static Optional<Duration> waitLimit(ClusterState state, Service service, Task previous, Task task) {
-        ServiceSpec spec = state.spec(service);
+    /** The wait counts from the first task of this version that lacks the same ports, so an update spends it only once. */
+    private static Optional<Instant> portWaitEnd(ClusterState state, Service service, Task previous, Task task) {
+        ServiceSpec own = state.spec(task.spec());
         ListeningPorts ports = task.status().activity().ports();
-        // The agent may have used half of the deadline, and waiting alone must not fail the task.
-        Duration longest = spec.pace().progressDeadline().dividedBy(4);
-        Duration usual = Collections.min(List.of(longest, Thresholds.LISTEN_WAIT));
-        if (lostPort(state, service, previous, ports.closed()).isPresent()) {
-            return Optional.of(ports.open().isEmpty() ? longest : usual);
-        }
-        if (ports.isKnown() || hasHealthCheck(state.spec(task.spec()))) {
+        List<PortLoss> awaited = PortLoss.between(state, service, previous, ports).stream()
+                .filter(loss -> loss.published() || !hasHealthCheck(own))
+                .toList();
+        if (awaited.isEmpty() || task.status().runningSince().isEmpty()) {
             return Optional.empty();
         }
-        if (!previous.status().activity().ports().open().isEmpty()) {
-            return Optional.of(usual);
+        boolean servesNothing =
+                ports.open().isEmpty() && awaited.stream().anyMatch(loss -> loss.published() && loss.conclusive());
+        Duration limit = portWait(state.spec(service), servesNothing);
+        Stream<Task> alike = servingPeers(state, service)
+                .filter(peer -> peer.version().equals(task.version()))
+                .filter(peer -> awaited.stream()
+                        .noneMatch(loss ->
+                                peer.status().activity().ports().reachable().contains(loss.port())));
+        return Stream.concat(Stream.of(task), alike)
+                .flatMap(other -> other.status().runningSince().stream())
+                .min(Comparator.naturalOrder())
+                .map(since -> since.plus(limit));
+    }
+
+    /** Without a port or a health check, all that can be observed is whether the program exits at once. */
+    private static Optional<Instant> exitWaitEnd(ClusterState state, Service service, Task previous, Task task) {
+        boolean observable = task.status().activity().ports().hasFixedPort() || hasHealthCheck(state.spec(task.spec()));
+        if (observable || !previous.occupiesSlot() || !previous.slot().equals(task.slot())) {
+            return Optional.empty();
         }
-        // All that can be observed is whether the program exits at once.
-        return previous.occupiesSlot() && previous.slot().equals(task.slot())
-                ? Optional.of(Collections.min(
-                        List.of(longest, Thresholds.MIN_RUN, spec.update().monitor())))
-                : Optional.empty();
+        ServiceSpec spec = state.spec(service);
+        Duration limit = Collections.min(
+                List.of(longestWait(spec), Thresholds.MIN_RUN, spec.update().monitor()));
+        return task.status().runningSince().map(since -> since.plus(limit));
+    }
+
+    /** The longest time for which a running replacement waits for a port. */
+    public static Duration portWait(ServiceSpec spec, boolean lacksAllPublishedPorts) {
+        return lacksAllPublishedPorts
+                ? longestWait(spec)
+                : Collections.min(List.of(longestWait(spec), Thresholds.LISTEN_WAIT));
+    }
+
+    /** The agent may have used half of the deadline, and waiting alone must not fail the task. */
+    private static Duration longestWait(ServiceSpec spec) {
+        return spec.pace().progressDeadline().dividedBy(4);
     }
 
     private static boolean hasHealthCheck(ServiceSpec spec) {
         return spec.container().healthcheck().filter(check -> !check.disabled()).isPresent();
     }
 
-    private static Optional<Integer> lostPort(
-            ClusterState state, Service service, Task previous, List<Integer> closed) {
-        ServiceSpec spec = state.specs().get(service.spec()).orElse(null);
-        if (spec == null || !SlotHealth.isLongRunning(spec)) {
-            return Optional.empty();
-        }
-        var targets = new TargetPorts(state, service);
-        List<Integer> served = previous.status().activity().ports().open();
-        return spec.ports().stream()
-                .filter(port -> port.protocol() == PortSpec.Protocol.TCP && closed.contains(port.target()))
-                .filter(port ->
-                        targets.of(previous, port).filter(served::contains).isPresent())
-                .map(PortSpec::target)
-                .findFirst();
-    }
-
-    private static boolean isRollingBack(ClusterState state, Service service) {
+    public static boolean isRollingBack(ClusterState state, Service service) {
         return service.progress() instanceof Progress.Rolling rolling
                 && (rolling.direction() == Progress.Direction.BACK
                         || Release.of(state, service)
@@ -141,15 +237,16 @@ public final class PortReadiness {
                 : Stream.empty();
     }
 
-    private static Status stillStarting(Status report, int port) {
-        var error = new TaskError.Other(
-                "not listening on port " + port
-                        + ", which the previous task served; listen on 0.0.0.0 instead of 127.0.0.1, or stop publishing the port");
+    private static TaskError error(PortLoss loss) {
+        return new TaskError.Other(loss.description() + "; " + loss.remedy());
+    }
+
+    private static Status withError(Status report, Phase phase, TaskActivity activity, PortLoss loss) {
         return new Status(
-                Phase.STARTING,
+                phase,
                 report.at(),
-                TaskActivity.PROCESS_STARTED,
-                Optional.of(error),
+                activity,
+                Optional.of(error(loss)),
                 report.exitCode(),
                 report.container(),
                 Optional.empty(),

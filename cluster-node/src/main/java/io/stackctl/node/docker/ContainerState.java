@@ -24,6 +24,7 @@ import java.util.SortedMap;
  * @param anonymousVolumes the names of its anonymous volumes by path, including those that the next task of the service
  *     reuses
  * @param stopSignal the signal that stops it, from its spec or its image
+ * @param runtime the name of its OCI runtime, which may be the engine's default; empty if unknown
  */
 public record ContainerState(
         String container,
@@ -43,7 +44,8 @@ public record ContainerState(
         boolean paused,
         Optional<Set<Ipv4Address>> addresses,
         SortedMap<String, String> anonymousVolumes,
-        Optional<String> stopSignal) {
+        Optional<String> stopSignal,
+        String runtime) {
     /** A container's lifecycle state. */
     public enum Condition {
         CREATED,
@@ -104,7 +106,8 @@ public record ContainerState(
                 false,
                 Optional.empty(),
                 Immutable.emptyMap(),
-                Optional.empty());
+                Optional.empty(),
+                "");
     }
 
     public Optional<String> label(String key) {

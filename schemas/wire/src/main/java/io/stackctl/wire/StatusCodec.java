@@ -30,6 +30,8 @@ public final class StatusCodec {
                 .setMessage(status.message())
                 .addAllOpenPorts(status.activity().ports().open())
                 .addAllClosedPorts(status.activity().ports().closed())
+                .addAllLoopbackPorts(status.activity().ports().loopback())
+                .addAllIncidentalPorts(status.activity().ports().incidental())
                 .setActivity(ACTIVITY.toMessage(status.activity().kind()));
         status.storedError().ifPresent(error -> TaskReasonCodec.write(error, message));
         if (status.typedWarnings().stream().anyMatch(warning -> warning.kind() != TaskWarning.Kind.UNTYPED)) {
@@ -101,9 +103,13 @@ public final class StatusCodec {
     }
 
     private static ListeningPorts ports(StatusMessage message) {
-        return message.getOpenPortsCount() + message.getClosedPortsCount() == 0
-                ? ListeningPorts.UNKNOWN
-                : new ListeningPorts(message.getOpenPortsList(), message.getClosedPortsList());
+        var ports = new ListeningPorts(
+                message.getOpenPortsList(),
+                message.getClosedPortsList(),
+                message.getLoopbackPortsList(),
+                message.getIncidentalPortsList());
+        // Most stored tasks share this instance.
+        return ports.isKnown() ? ports : ListeningPorts.UNKNOWN;
     }
 
     private static List<TaskWarning> warnings(StatusMessage message) throws DecodeException {

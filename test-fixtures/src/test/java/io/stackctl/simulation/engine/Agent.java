@@ -56,7 +56,7 @@ public final class Agent {
     /** What DNS and load balancing have applied, if the world {@linkplain World#observePorts observes ports}. */
     Optional<NodePicture> applied = Optional.empty();
 
-    private final SortedMap<TaskKey, Server> servers = new TreeMap<>();
+    final SortedMap<TaskKey, Server> servers = new TreeMap<>();
 
     private boolean resends;
     private boolean adopting;

@@ -26,8 +26,15 @@ public final class Images {
     /** Followed by the only node that can get the image. */
     private static final String ONLY_ON = "only-on:";
 
-    /** Followed by port numbers, separated by dots. */
+    /** Followed by port numbers, separated by dots. A number may have the prefix {@link #LOOPBACK} or {@link #ON_DEMAND}. */
     private static final String LISTENS_ON = "listens-on:";
+
+    static final String LOOPBACK = "loopback";
+
+    /** Marks a port that someone opens after {@link #DEMAND_DELAY}. */
+    static final String ON_DEMAND = "demand";
+
+    static final Duration DEMAND_DELAY = Duration.ofSeconds(50);
 
     private static final Set<Integer> USUAL_PORTS = Set.of(80);
 
@@ -60,10 +67,17 @@ public final class Images {
 
     /** The ports on which the program listens once it has started. */
     public static Set<Integer> ports(String image) {
+        return image.startsWith(LISTENS_ON) ? ports(image, "") : USUAL_PORTS;
+    }
+
+    /** The ports that have the prefix in the image's name. */
+    static Set<Integer> ports(String image, String prefix) {
         if (!image.startsWith(LISTENS_ON)) {
-            return USUAL_PORTS;
+            return Set.of();
         }
         return Stream.of(image.substring(LISTENS_ON.length()).split("\\.", -1))
+                .filter(port -> port.matches(prefix + "\\d+"))
+                .map(port -> port.substring(prefix.length()))
                 .map(Integer::valueOf)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -5,6 +5,8 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.agent.process.OpenPorts;
 import io.stackctl.node.agent.task.ListeningPortCheck;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.SharedNamespaces;
 import io.stackctl.view.Frontend;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** A program that opens ports, as the real agent's port check observes it. A health check passes once the program listens on any port. */
@@ -21,6 +24,7 @@ final class Server {
     private final TaskKey key;
     private final Container container;
     private final ListeningPortCheck portCheck = new ListeningPortCheck();
+    private Set<Integer> loopbackPorts = Set.of();
     private boolean exited;
     private boolean checkScheduled;
 
@@ -39,13 +43,18 @@ final class Server {
         } else if (Images.failsAtStart(image)) {
             world.after(startup, () -> agent.fail(key, container));
         } else if (!Images.hangs(image)) {
-            world.after(startup, () -> listen(Images.ports(image)));
+            world.after(startup, () -> listen(image));
         }
         checkAfter(Duration.ZERO);
     }
 
-    private void listen(Set<Integer> ports) {
-        container.openPorts = ports;
+    private void listen(String image) {
+        container.openPorts = Images.ports(image);
+        loopbackPorts = Images.ports(image, Images.LOOPBACK);
+        var allPorts = new TreeSet<>(container.openPorts);
+        if (allPorts.addAll(Images.ports(image, Images.ON_DEMAND))) {
+            world.after(Images.DEMAND_DELAY, () -> container.openPorts = allPorts);
+        }
         check();
         agent.live(key, container);
     }
@@ -65,7 +74,7 @@ final class Server {
                 .healthcheck()
                 .filter(check -> !check.disabled())
                 .isPresent();
-        if (hasHealthCheck && container.openPorts.isEmpty()) {
+        if (hasHealthCheck && container.openPorts.isEmpty() && loopbackPorts.isEmpty()) {
             return;
         }
         ListeningPortCheck.Result result =
@@ -92,7 +101,23 @@ final class Server {
     }
 
     private Optional<OpenPorts> sockets() {
-        return exited ? Optional.empty() : Optional.of(new OpenPorts(container.openPorts, Set.of()));
+        return exited ? Optional.empty() : Optional.of(new OpenPorts(portsOfNamespace(), loopbackPorts));
+    }
+
+    /** The kernel lists the listeners of all containers in the network namespace. */
+    private Set<Integer> portsOfNamespace() {
+        Optional<String> name = spec().map(ServiceSpec::name);
+        var ports = new TreeSet<>(container.openPorts);
+        agent.servers.values().stream()
+                .filter(other -> !other.hasEnded() && name.isPresent())
+                .filter(other -> name.equals(
+                        other.spec().map(spec -> SharedNamespaces.of(spec).get(SharedNamespaces.Kind.NETWORK))))
+                .forEach(other -> ports.addAll(other.container.openPorts));
+        return ports;
+    }
+
+    private Optional<ServiceSpec> spec() {
+        return agent.applied.map(applied -> applied.tasks().get(key)).map(TaskAssignment::spec);
     }
 
     private Set<Integer> routedPorts(NodePicture applied) {

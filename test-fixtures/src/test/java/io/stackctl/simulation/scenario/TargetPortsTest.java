@@ -22,6 +22,7 @@ import io.stackctl.simulation.invariant.DesiredStateConsistent;
 import io.stackctl.simulation.invariant.Invariant;
 import io.stackctl.simulation.operator.Handlers;
 import io.stackctl.simulation.operator.OperatorScenario;
+import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.PortSpec;
@@ -29,6 +30,7 @@ import io.stackctl.spec.PortSpec.Protocol;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.Rollout.OnFailure;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.copy.ContainerSpecCopy;
 import io.stackctl.spec.copy.ServiceSpecCopy;
 import io.stackctl.view.Frontend;
 import io.stackctl.view.Pictures;
@@ -39,6 +41,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,6 +50,7 @@ class TargetPortsTest {
     private static final String OLD = "listens-on:80";
     private static final String NEW = "listens-on:90";
     private static final Duration ROLLOUT_TIME = Duration.ofMinutes(3);
+    private static final Duration LESS_THAN_TWO_WAITS = Duration.ofSeconds(59);
 
     /** Every route that has existed since the last edit. */
     private final Set<String> routes = new TreeSet<>();
@@ -54,6 +58,9 @@ class TargetPortsTest {
     private final World world =
             new World(1, new Coverage(), List.of(new DesiredStateConsistent(), new RouteRecorder()), false);
     private final Handlers handlers = new Handlers(world);
+    private boolean hasHealthCheck;
+    private Rollout.Order order = Rollout.Order.START_FIRST;
+    private int replicas = 2;
     private OnFailure onFailure = OnFailure.PAUSE;
 
     TargetPortsTest() {
@@ -150,6 +157,84 @@ class TargetPortsTest {
         assertThat(serving()).hasSize(2).doesNotContainAnyElementsOf(tasks);
     }
 
+    @ParameterizedTest
+    @CsvSource({"80, false", "80, true", "50051, false", "50051, true"})
+    void anUnpublishedPortThatMovesToLoopbackFailsUnlessFailuresAreTolerated(int port, boolean withHealthCheck) {
+        hasHealthCheck = withHealthCheck;
+        apply("listens-on:" + port);
+        List<TaskKey> tasks = serving();
+        begin("listens-on:loopback" + port);
+        world.settle(Duration.ofSeconds(60));
+        assertThat(world.tasks().stream().flatMap(task -> task.status().error().stream()))
+                .singleElement()
+                .asString()
+                .contains("port " + port, "loopback", "failure_action: continue");
+        world.settle(ROLLOUT_TIME);
+        assertThat(service().progress()).isInstanceOf(Progress.Paused.class);
+        assertThat(serving()).isEqualTo(tasks);
+
+        onFailure = OnFailure.CONTINUE;
+        assertThat(apply("listens-on:loopback" + port)).isEqualTo(Progress.SETTLED);
+        assertThat(serving()).hasSize(2).doesNotContainAnyElementsOf(tasks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"START_FIRST, 2", "STOP_FIRST, 2", "STOP_FIRST, 1"})
+    void aReleaseOnLoopbackIsRolledBack(Rollout.Order updateOrder, int count) {
+        onFailure = OnFailure.ROLLBACK;
+        order = updateOrder;
+        replicas = count;
+        apply(OLD);
+        assertThat(apply("listens-on:loopback80")).isInstanceOf(Progress.RolledBack.class);
+        assertThat(world.tasks().stream().filter(task -> task.serving() instanceof Serving.In))
+                .hasSize(count)
+                .allMatch(task -> task.status().activity().ports().open().contains(80));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "9100, demand1, not listening on port 9100",
+        "80.9100, 80, not listening on port 9100",
+        "80.50051, 80, not listening on port 50051",
+        "80.9100, 80.loopback9100, port 9100 except on the loopback interface"
+    })
+    void aLostUnpublishedPortCostsOneWaitAndAWarning(String before, String after, String warning) {
+        apply("listens-on:" + before);
+        begin("listens-on:" + after);
+        world.settle(LESS_THAN_TWO_WAITS);
+        assertThat(service().progress()).isEqualTo(Progress.SETTLED);
+        assertThat(warnings()).hasSize(2).allMatch(text -> text.contains(warning));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"80.40001, 80.40002", "80, 90", "80.loopback9229, 80", "loopback80, loopback80.loopback81"})
+    void aReleaseThatLosesNoPortNeitherWaitsNorWarns(String before, String after) {
+        apply("listens-on:" + before);
+        begin("listens-on:" + after);
+        world.settle(Duration.ofSeconds(29));
+        assertThat(service().progress()).isEqualTo(Progress.SETTLED);
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aPublishedPortIsRequiredOnlyIfItWasServedSteadily() {
+        apply("listens-on:80.demand9229", tcp(8080, 80), tcp(9229, 9229));
+        begin(OLD, tcp(8080, 80), tcp(9229, 9229));
+        world.settle(LESS_THAN_TWO_WAITS);
+        assertThat(service().progress()).isEqualTo(Progress.SETTLED);
+        assertThat(warnings()).hasSize(2).allMatch(text -> text.contains("port 9229"));
+
+        apply("listens-on:80.9229", tcp(8080, 80), tcp(9229, 9229));
+        assertThat(apply(OLD, tcp(8080, 80), tcp(9229, 9229))).isInstanceOf(Progress.Paused.class);
+    }
+
+    private List<String> warnings() {
+        return world.tasks().stream()
+                .filter(Task::alive)
+                .flatMap(task -> task.status().warnings().stream())
+                .toList();
+    }
+
     @Test
     void aPortIsReleasedOnlyWhileClientsHaveStoppedEveryTask() {
         apply(OLD, tcp(8080, 80));
@@ -203,11 +288,25 @@ class TargetPortsTest {
     private void begin(String image, PortSpec... ports) {
         ServiceSpec unpublished = SpecBuilder.service("web")
                 .image(image)
-                .replicas(2)
+                .replicas(replicas)
                 .on("back")
-                .update(SpecBuilder.rollout(1, Rollout.Order.START_FIRST, onFailure))
+                .update(SpecBuilder.rollout(1, order, onFailure))
                 .pace(Duration.ZERO, Duration.ofMinutes(2))
                 .build();
+        if (hasHealthCheck) {
+            var check = new Healthcheck(
+                    List.of("CMD", "true"),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+            unpublished = ServiceSpecCopy.of(unpublished)
+                    .container(ContainerSpecCopy.of(unpublished.container())
+                            .healthcheck(Optional.of(check))
+                            .build())
+                    .build();
+        }
         ServiceSpec spec = ServiceSpecCopy.of(unpublished).ports(List.of(ports)).build();
         Optional<?> reply = world.service("web").isPresent()
                 ? handlers.query(handlers.update(service(), spec, false))

@@ -26,6 +26,9 @@ public record OpenPorts(Set<Integer> external, Set<Integer> loopback) {
     private static final int STATE = 3;
     private static final String LISTEN_STATE = "0A";
 
+    /** The engine's DNS server listens here in every container. */
+    private static final InetAddress ENGINE_RESOLVER = InetAddress.ofLiteral("127.0.0.11");
+
     public OpenPorts {
         external = Set.copyOf(external);
         loopback = Set.copyOf(loopback);
@@ -44,8 +47,10 @@ public record OpenPorts(Set<Integer> external, Set<Integer> loopback) {
                     int colon = columns[LOCAL_ADDRESS].indexOf(':');
                     int port =
                             HexFormat.fromHexDigits(columns[LOCAL_ADDRESS], colon + 1, columns[LOCAL_ADDRESS].length());
-                    boolean onLoopback = isLoopback(columns[LOCAL_ADDRESS].substring(0, colon));
-                    (onLoopback ? loopback : external).add(port);
+                    InetAddress address = address(columns[LOCAL_ADDRESS].substring(0, colon));
+                    if (!address.equals(ENGINE_RESOLVER)) {
+                        (address.isLoopbackAddress() ? loopback : external).add(port);
+                    }
                 }
             }
         }
@@ -53,12 +58,12 @@ public record OpenPorts(Set<Integer> external, Set<Integer> loopback) {
     }
 
     /** The kernel prints an address as 32-bit words in host byte order. */
-    private static boolean isLoopback(String address) throws IOException {
+    private static InetAddress address(String address) throws IOException {
         var hostOrder = ByteBuffer.wrap(HexFormat.of().parseHex(address)).order(ByteOrder.nativeOrder());
         var bytes = ByteBuffer.allocate(hostOrder.capacity());
         while (hostOrder.hasRemaining()) {
             bytes.putInt(hostOrder.getInt());
         }
-        return InetAddress.getByAddress(bytes.array()).isLoopbackAddress();
+        return InetAddress.getByAddress(bytes.array());
     }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,9 +32,6 @@ public final class ListeningPortCheck {
     /** This many consecutive ports are a range. */
     private static final int RANGE_LENGTH = 5;
 
-    /** From here on, Linux assigns ports to programs that ask for any port. They differ between tasks. */
-    private static final int FIRST_EPHEMERAL_PORT = 32_768;
-
     /** A process that stays invisible for this many checks, while the engine lists it as running, cannot be observed. */
     private static final int MAX_BLIND_CHECKS = 10;
 
@@ -45,13 +43,21 @@ public final class ListeningPortCheck {
     private static final Duration MIN_DISCOVERY_INTERVAL = Duration.ofMillis(250);
     private static final int DISCOVERY_DIVISOR = 3;
 
+    /** A task that listens already is checked still less often, for ports that open or close afterward. */
+    private static final Duration MIN_FOLLOW_UP_INTERVAL = Duration.ofSeconds(1);
+
+    private static final int FOLLOW_UP_DIVISOR = 2;
+
+    private static final Pattern HOST_KERNEL_RUNTIME = Pattern.compile("runc|crun|nvidia");
+    private static final Pattern OWN_KERNEL_RUNTIME = Pattern.compile("runsc|gvisor|kata");
+
     private Optional<Duration> waitingSince = Optional.empty();
     private Set<Integer> checkedPorts = Set.of();
     private boolean wasVisible;
     private int blindChecks;
 
-    /** A port stays in here, because a program closes its ports when it stops. */
-    private final Set<Integer> opened = new TreeSet<>();
+    private final PortHistory history = new PortHistory();
+    private boolean finished;
 
     /**
      * The result of checking a running container's ports.
@@ -68,19 +74,30 @@ public final class ListeningPortCheck {
             Optional<String> problem,
             Optional<Duration> recheckDelay,
             ListeningPorts ports) {
+        static final Result UNOBSERVED = passed(Optional.empty(), ListeningPorts.UNKNOWN);
+
         private static Result passed(Optional<Duration> recheckDelay, ListeningPorts ports) {
             return new Result(true, true, Optional.empty(), recheckDelay, ports);
         }
 
         /** Whether the task needs no particular port, and has not been seen to listen on any. */
         boolean awaitsAnyPort() {
-            return ready && !ports.isKnown();
+            return ready && !ports.hasFixedPort();
         }
     }
 
-    /** Whether the last check covered the ports that the task has now. */
-    boolean hasChecked(TaskAssignment task, Set<Integer> routed) {
-        return checkedPorts.equals(ports(task, routed));
+    /** Whether the last check covered the ports that the task has now, and asked for no further one. */
+    boolean hasFinished(TaskAssignment task, Set<Integer> routed) {
+        return finished && checkedPorts.equals(ports(task, routed));
+    }
+
+    /** Continues from the recorded ports, if this is the first check since the daemon started. */
+    void resume(ListeningPorts recorded) {
+        if (waitingSince.isEmpty()) {
+            history.restoreUnsteady(recorded.incidental().stream()
+                    .filter(recorded.open()::contains)
+                    .toList());
+        }
     }
 
     /**
@@ -95,21 +112,26 @@ public final class ListeningPortCheck {
         Duration start = waitingSince.filter(_ -> ports.equals(checkedPorts)).orElse(uptime);
         waitingSince = Optional.of(start);
         checkedPorts = ports;
-        if (isSandboxed(task) || (ports.isEmpty() && !isReachableByName(task))) {
-            return Result.passed(Optional.empty(), ListeningPorts.UNKNOWN);
+        if (ports.isEmpty() && !isReachableByName(task)) {
+            return Result.UNOBSERVED;
         }
         Optional<OpenPorts> open = sockets.get();
         wasVisible |= open.isPresent();
+        if (!wasVisible) {
+            return judgeInvisible(ports);
+        }
         // If the ports were visible before and are not now, the process has exited. The engine will report that.
-        return wasVisible
-                ? judge(task, ports, open.orElse(OpenPorts.NONE), uptime.minus(start))
-                : judgeInvisible(ports);
+        OpenPorts found = open.orElse(OpenPorts.NONE);
+        history.record(ports, found.external(), uptime, task.spec().pace().progressDeadline());
+        Result result = judge(task, ports, found, uptime.minus(start));
+        finished = result.recheckDelay().isEmpty();
+        return result;
     }
 
     /** The process has either exited already, which the engine is about to report, or runs where the daemon cannot see it. */
     private Result judgeInvisible(Set<Integer> ports) {
         if (ports.isEmpty() || blindChecks == MAX_BLIND_CHECKS) {
-            return Result.passed(Optional.empty(), ListeningPorts.UNKNOWN);
+            return Result.UNOBSERVED;
         }
         blindChecks++;
         return new Result(false, false, Optional.empty(), Optional.of(BLIND_CHECK_INTERVAL), ListeningPorts.UNKNOWN);
@@ -118,9 +140,9 @@ public final class ListeningPortCheck {
     private Result judge(TaskAssignment task, Set<Integer> ports, OpenPorts open, Duration waited) {
         ListeningPorts observed = observe(ports, open);
         if (observed.closed().isEmpty()) {
-            return Result.passed(observed.isKnown() ? Optional.empty() : discoveryInterval(waited), observed);
+            return Result.passed(searchInterval(task, observed, waited), observed);
         }
-        if (!opened.isEmpty()) {
+        if (!history.opened().isEmpty()) {
             return Result.passed(Optional.of(pollInterval(waited)), observed);
         }
         return new Result(
@@ -135,16 +157,23 @@ public final class ListeningPortCheck {
 
     /** The ports of a range, as for passive FTP, open on demand, so only the lowest published port can count as closed there. */
     private ListeningPorts observe(Set<Integer> ports, OpenPorts found) {
-        ports.stream().filter(found.external()::contains).forEach(opened::add);
-        opened.retainAll(ports);
-        Stream<Integer> unpublished = found.external().stream()
-                .filter(port -> port < FIRST_EPHEMERAL_PORT && !ports.contains(port))
-                .sorted();
+        Set<Integer> opened = history.opened();
+        List<Integer> unpublished = found.external().stream()
+                .filter(port -> !ports.contains(port))
+                .sorted()
+                .toList();
         return new ListeningPorts(
-                Stream.concat(opened.stream(), unpublished).toList(),
+                Stream.concat(opened.stream(), unpublished.stream().filter(port -> !ListeningPorts.isEphemeral(port)))
+                        .toList(),
                 ports.stream()
                         .filter(port -> !opened.contains(port))
                         .filter(port -> !isInRange(ports, port) || port.equals(Collections.min(ports)))
+                        .toList(),
+                found.loopback().stream()
+                        .filter(port -> !found.external().contains(port))
+                        .sorted()
+                        .toList(),
+                Stream.concat(history.unsteady().stream(), unpublished.stream().filter(ListeningPorts::isEphemeral))
                         .toList());
     }
 
@@ -172,11 +201,15 @@ public final class ListeningPortCheck {
     }
 
     /**
-     * A custom runtime may have its own kernel, whose sockets are not visible to the host, so its ports cannot be
-     * checked.
+     * Whether the container's runtime may have its own kernel, whose sockets the host cannot see. An unknown runtime is
+     * taken for such a one only if the service asks for it.
      */
-    private static boolean isSandboxed(TaskAssignment task) {
-        return task.spec().container().access().runtime().isPresent();
+    static boolean isSandboxed(TaskAssignment task, String effectiveRuntime) {
+        if (OWN_KERNEL_RUNTIME.matcher(effectiveRuntime).find()) {
+            return true;
+        }
+        return task.spec().container().access().runtime().isPresent()
+                && !HOST_KERNEL_RUNTIME.matcher(effectiveRuntime).find();
     }
 
     /**
@@ -188,10 +221,18 @@ public final class ListeningPortCheck {
         return half.compareTo(AgentLimits.LISTEN_TIMEOUT) < 0 ? half : AgentLimits.LISTEN_TIMEOUT;
     }
 
-    private static Optional<Duration> discoveryInterval(Duration waited) {
-        return waited.compareTo(DISCOVERY_TIME) < 0
-                ? Optional.of(Collections.max(List.of(MIN_DISCOVERY_INTERVAL, waited.dividedBy(DISCOVERY_DIVISOR))))
-                : Optional.empty();
+    private static Optional<Duration> searchInterval(TaskAssignment task, ListeningPorts observed, Duration waited) {
+        if (waited.compareTo(DISCOVERY_TIME) >= 0) {
+            // The leader may hold such a task until it opens a port.
+            boolean mayBeHeld = observed.reachable().isEmpty()
+                    && !observed.loopback().isEmpty()
+                    && waited.compareTo(task.spec().pace().progressDeadline()) < 0;
+            return mayBeHeld ? Optional.of(pollInterval(waited)) : Optional.empty();
+        }
+        return Optional.of(
+                observed.hasFixedPort()
+                        ? Collections.max(List.of(MIN_FOLLOW_UP_INTERVAL, waited.dividedBy(FOLLOW_UP_DIVISOR)))
+                        : Collections.max(List.of(MIN_DISCOVERY_INTERVAL, waited.dividedBy(DISCOVERY_DIVISOR))));
     }
 
     private static Duration pollInterval(Duration waited) {

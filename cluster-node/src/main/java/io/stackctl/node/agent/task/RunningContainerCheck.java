@@ -165,9 +165,8 @@ final class RunningContainerCheck {
         ListeningPorts known = tracker.status().activity().ports();
         if (!isStarting()
                 && tracker.status().error().isEmpty()
-                && known.isKnown()
-                && known.closed().isEmpty()
-                && portCheck.hasChecked(task, routedPorts(task))) {
+                && known.hasFixedPort()
+                && portCheck.hasFinished(task, routedPorts(task))) {
             return NextStep.ON_SIGNAL;
         }
         // An update may correct the service's ports, even during the check.
@@ -175,8 +174,11 @@ final class RunningContainerCheck {
         boolean reportsProblem =
                 !healthy && (isStarting() || tracker.status().error().isPresent());
         Duration uptime = context.leases().clock().uptime();
-        ListeningPortCheck.Result result = portCheck.check(
-                task, routedPorts(task), () -> context.processes().openPorts(container), uptime);
+        portCheck.resume(known);
+        ListeningPortCheck.Result result = ListeningPortCheck.isSandboxed(task, container.runtime())
+                ? ListeningPortCheck.Result.UNOBSERVED
+                : portCheck.check(
+                        task, routedPorts(task), () -> context.processes().openPorts(container), uptime);
         inbox.setWakeOnEveryDesiredState(!result.ports().closed().isEmpty());
         if (healthy || result.ready() || !isStarting()) {
             markRunning(container, result.ports());

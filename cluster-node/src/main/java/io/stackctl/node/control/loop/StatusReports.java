@@ -50,9 +50,7 @@ public final class StatusReports {
                 new TaskActivity(
                         reported.activity().kind(),
                         truncate(reported.message()),
-                        Feature.LISTENING_PORTS.existsIn(state.settings().format())
-                                ? reported.activity().ports()
-                                : ListeningPorts.UNKNOWN,
+                        storablePorts(state, reported.activity().ports()),
                         reported.activity()
                                 .failedCheck()
                                 .filter(_ -> Feature.FAILED_CHECKS.existsIn(
@@ -66,6 +64,15 @@ public final class StatusReports {
                 reported.processExited(),
                 reported.typedWarnings().stream().map(StatusReports::truncate).toList(),
                 sanitizedAnonymousVolumes(state, reported));
+    }
+
+    private static ListeningPorts storablePorts(ClusterState state, ListeningPorts ports) {
+        if (Feature.PORT_EVIDENCE.existsIn(state.settings().format())) {
+            return ports;
+        }
+        return Feature.LISTENING_PORTS.existsIn(state.settings().format())
+                ? new ListeningPorts(ports.open(), ports.closed())
+                : ListeningPorts.UNKNOWN;
     }
 
     private static SortedMap<String, String> sanitizedAnonymousVolumes(ClusterState state, Status reported) {

@@ -72,7 +72,8 @@ public final class ContainerReader {
                         ? Optional.of(addresses(json.path("NetworkSettings").path("Networks")))
                         : Optional.empty(),
                 anonymousVolumes(json),
-                text(json.path("Config").path("StopSignal")));
+                text(json.path("Config").path("StopSignal")),
+                json.path("HostConfig").path("Runtime").asString(""));
     }
 
     /** A volume that the spec names is not anonymous, even if the engine once generated its name. */

@@ -181,11 +181,39 @@ class ListeningPortCheckTest {
     }
 
     @Test
-    void anUnpublishedPortIsReportedWhenItOpensUnlessItIsEphemeral() {
+    void anUnpublishedPortIsReportedWhenItOpensAndAnEphemeralOneAsIncidental() {
         bench.follow(nodeState(1).network("back", "10.0.0.0/24").with(task("t1").on("back", "10.0.0.2")));
         bench.await("t1", Phase.RUNNING);
         bench.openPorts = Optional.of(new OpenPorts(Set.of(80, 40_000), Set.of()));
-        awaitPorts(new ListeningPorts(List.of(80), List.of()));
+        awaitPorts(new ListeningPorts(List.of(80), List.of(), List.of(), List.of(40_000)));
+    }
+
+    @Test
+    void aPublishedPortThatClosesAgainIsIncidentalAlsoAfterARestartOfTheDaemon() {
+        var task = publishing(Protocol.TCP).build();
+        Set<Integer> routed = Set.of(9229);
+        var both = Optional.of(new OpenPorts(Set.of(80, 9229), Set.of()));
+        var check = new ListeningPortCheck();
+        assertThat(check.check(task, routed, () -> both, Duration.ZERO).ports().incidental())
+                .isEmpty();
+        ListeningPorts ports =
+                check.check(task, routed, () -> WEB, Duration.ofSeconds(5)).ports();
+        assertThat(ports.incidental()).containsExactly(9229);
+
+        var restarted = new ListeningPortCheck();
+        restarted.resume(ports);
+        assertThat(restarted.check(task, routed, () -> both, Duration.ZERO).ports())
+                .isEqualTo(ports);
+    }
+
+    @Test
+    void theEffectiveRuntimeDecidesWhetherPortsAreVisible() {
+        var withoutKey = task("t1").build();
+        var withKey = task("t1").access(SANDBOX).build();
+        assertThat(ListeningPortCheck.isSandboxed(withoutKey, "runsc")).isTrue();
+        assertThat(ListeningPortCheck.isSandboxed(withoutKey, "youki")).isFalse();
+        assertThat(ListeningPortCheck.isSandboxed(withKey, "nvidia")).isFalse();
+        assertThat(ListeningPortCheck.isSandboxed(withKey, "custom")).isTrue();
     }
 
     @Test

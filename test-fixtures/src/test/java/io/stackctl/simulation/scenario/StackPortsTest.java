@@ -1,0 +1,114 @@
+package io.stackctl.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.client.StatusReader;
+import io.stackctl.cluster.Progress;
+import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.node.control.StatusWriter;
+import io.stackctl.node.control.request.NetworkRequests;
+import io.stackctl.report.RolloutWaits;
+import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.engine.Requests;
+import io.stackctl.simulation.engine.World;
+import io.stackctl.simulation.operator.Handlers;
+import io.stackctl.simulation.operator.OperatorScenario;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.NetworkSpec;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.Rollout.OnFailure;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.copy.ContainerSpecCopy;
+import io.stackctl.spec.copy.ServiceSpecCopy;
+import io.stackctl.spec.project.SharedNamespaces;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How a stack's release waits for ports, including those on which a sidecar listens in its owner's network namespace. */
+class StackPortsTest {
+    private static final Duration ROLLOUT_TIME = Duration.ofMinutes(5);
+
+    private final World world = new World(1, new Coverage(), List.of(), false);
+    private final Requests requests = new Requests(world);
+
+    @BeforeEach
+    void deploy() {
+        world.calm = true;
+        OperatorScenario.formCluster(world, 2);
+        requests.createStack();
+        world.settle(Duration.ofSeconds(1));
+        var handlers = new Handlers(world);
+        var network =
+                new NetworkSpec("back", "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of());
+        assertThat(handlers.query(new NetworkRequests.Create(handlers.id(), network)))
+                .isPresent();
+        world.observePorts();
+        world.settle(Duration.ofSeconds(1));
+        assertThat(release(90, "listens-on:90")).isEqualTo(Progress.SETTLED);
+    }
+
+    @Test
+    void anOwnerAndItsSidecarMoveToANewPortThatOpensLate() {
+        assertThat(release(80, "listens-late:1")).isEqualTo(Progress.SETTLED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"listens-late:1", "listens-on:90"})
+    void aTargetThatTheSidecarNeverOpensFails(String sidecarImage) {
+        assertThat(release(81, sidecarImage)).asString().contains("not on the new target port 81");
+    }
+
+    @Test
+    void aWaitNamesItsPortAndItsEnd() {
+        run(List.of(web("listens-on:80.9100")), ROLLOUT_TIME);
+        run(List.of(web("listens-on:80")), Duration.ofSeconds(15));
+        var status = StatusReader.read(StatusWriter.stack(world.state, Requests.STACK_NAME));
+        assertThat(new RolloutWaits(status, Optional.empty()).lines())
+                .singleElement()
+                .asString()
+                .contains("port 9100", "the update continues in");
+    }
+
+    private static ServiceSpec web(String image) {
+        return SpecBuilder.service("demo_web")
+                .image(image)
+                .published(80, Optional.of(8081))
+                .update(SpecBuilder.rollout(1, Rollout.Order.START_FIRST, OnFailure.PAUSE))
+                .pace(Duration.ZERO, Duration.ofMinutes(2))
+                .build();
+    }
+
+    /** Returns the owner's progress. */
+    private Progress release(int target, String sidecarImage) {
+        ServiceSpec owner = SpecBuilder.service("demo_vpn")
+                .ofStack("demo")
+                .image("listens-on:1")
+                .on("back")
+                .published(target, Optional.of(8080))
+                .pace(Duration.ZERO, Duration.ofMinutes(2))
+                .build();
+        ServiceSpec app = SpecBuilder.service("demo_app")
+                .ofStack("demo")
+                .image(sidecarImage)
+                .on("none")
+                .build();
+        var labels = new TreeMap<>(app.container().labels());
+        labels.put(SharedNamespaces.Kind.NETWORK.label(), "vpn");
+        ServiceSpec sidecar = ServiceSpecCopy.of(app)
+                .container(ContainerSpecCopy.of(app.container()).labels(labels).build())
+                .build();
+        run(List.of(owner, sidecar), ROLLOUT_TIME);
+        return world.service("demo_vpn").orElseThrow().progress();
+    }
+
+    private void run(List<ServiceSpec> services, Duration time) {
+        assertThat(requests.release(services)).isEmpty();
+        world.settle(time);
+    }
+}
