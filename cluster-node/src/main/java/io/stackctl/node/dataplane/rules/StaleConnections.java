@@ -7,10 +7,10 @@ import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -40,10 +40,12 @@ final class StaleConnections<A extends Comparable<A>> {
         }
         stale.addPorts(
                 ports(before, PortRules::number, PortRules::destinations),
-                ports(after, PortRules::number, PortRules::destinations));
+                ports(after, PortRules::number, PortRules::destinations),
+                Target::address);
         stale.addPorts(
                 ports(before, PortRules::transitPort, PortRules::transitTargets),
-                ports(after, PortRules::transitPort, PortRules::transitTargets));
+                ports(after, PortRules::transitPort, PortRules::transitTargets),
+                Target::address);
         return List.copyOf(stale.selectors);
     }
 
@@ -57,7 +59,7 @@ final class StaleConnections<A extends Comparable<A>> {
                     .ifPresent(services -> services.forEach((service, tasks) ->
                             stale.addService(service, tasks, bridge.services().getOrDefault(service, List.of()))));
         }
-        stale.addPorts(ports(before), ports(after));
+        stale.addPorts(ports(before), ports(after), Ipv6Port.Target::address);
         return List.copyOf(stale.selectors);
     }
 
@@ -107,27 +109,33 @@ final class StaleConnections<A extends Comparable<A>> {
     }
 
     private void addService(A service, List<A> before, List<A> after) {
-        servedByRemoved(before, after).forEach(flows -> selectors.add(flows.sentTo(inet.apply(service))));
+        servedByRemoved(before, after, Function.identity())
+                .forEach(flows -> selectors.add(flows.sentTo(inet.apply(service))));
     }
 
-    private void addPorts(Map<Integer, List<A>> before, Map<Integer, List<A>> after) {
-        before.forEach((port, targets) -> servedByRemoved(targets, after.getOrDefault(port, List.of()))
+    /** A target includes its port, because a flow also stays pinned to the old port of a task that keeps running. */
+    private <T> void addPorts(Map<Integer, List<T>> before, Map<Integer, List<T>> after, Function<T, A> address) {
+        before.forEach((port, targets) -> servedByRemoved(targets, after.getOrDefault(port, List.of()), address)
                 .forEach(flows -> selectors.add(flows.sentToPort(port))));
     }
 
-    private List<ConnectionSelector> servedByRemoved(List<A> before, List<A> after) {
-        var removed = new TreeSet<>(before);
+    private <T> List<ConnectionSelector> servedByRemoved(List<T> before, List<T> after, Function<T, A> address) {
+        var removed = new LinkedHashSet<>(before);
         after.forEach(removed::remove);
-        return removed.stream().map(inet).map(ConnectionSelector::udpServedBy).toList();
+        return removed.stream()
+                .map(address)
+                .distinct()
+                .sorted()
+                .map(inet)
+                .map(ConnectionSelector::udpServedBy)
+                .toList();
     }
 
-    private static Map<Integer, List<Ipv6Address>> ports(Ipv6Rules rules) {
-        var all = new TreeMap<Integer, List<Ipv6Address>>();
+    private static Map<Integer, List<Ipv6Port.Target>> ports(Ipv6Rules rules) {
+        var all = new TreeMap<Integer, List<Ipv6Port.Target>>();
         for (var port : rules.ports()) {
             if (port.protocol().equals("udp")) {
-                all.put(
-                        port.number(),
-                        port.tasks().stream().map(Ipv6Port.Target::address).toList());
+                all.put(port.number(), port.tasks());
             }
         }
         return all;
@@ -136,13 +144,13 @@ final class StaleConnections<A extends Comparable<A>> {
     /**
      * {@code number} selects either the published port or the transit port to which other nodes forward its traffic.
      */
-    private static Map<Integer, List<Ipv4Address>> ports(
+    private static Map<Integer, List<Target>> ports(
             NodeRules rules, ToIntFunction<PortRules> number, Function<PortRules, List<Target>> targets) {
-        var all = new TreeMap<Integer, List<Ipv4Address>>();
+        var all = new TreeMap<Integer, List<Target>>();
         for (var port : rules.ports()) {
             if (port.protocol().equals("udp")) {
-                var addresses = all.computeIfAbsent(number.applyAsInt(port), _ -> new ArrayList<>());
-                targets.apply(port).forEach(target -> addresses.add(target.address()));
+                all.computeIfAbsent(number.applyAsInt(port), _ -> new ArrayList<>())
+                        .addAll(targets.apply(port));
             }
         }
         return all;

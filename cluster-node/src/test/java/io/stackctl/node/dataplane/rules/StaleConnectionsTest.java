@@ -48,6 +48,19 @@ class StaleConnectionsTest {
     }
 
     @Test
+    void datagramsLeaveTheOldTargetPortOfATaskThatKeepsRunning() {
+        var mistyped = new Target(HERE.address(), 35);
+        var before = rules("udp", List.of(mistyped, OTHER_NODE), List.of(mistyped));
+        var after = rules("udp", List.of(HERE, OTHER_NODE), List.of(HERE));
+        assertThat(StaleConnections.between(before, after))
+                .containsExactlyInAnyOrder(
+                        datagramsOf("10.0.0.5").sentToPort(8053),
+                        datagramsOf("10.0.0.5").sentToPort(1040));
+        assertThat(StaleConnections.between(ipv6(35, "fd00::5"), ipv6(53, "fd00::5")))
+                .containsExactly(datagramsOf("fd00::5").sentToPort(8053));
+    }
+
+    @Test
     void datagramsToOthersAndConnectionsStayWhereTheyAre() {
         var before = rules("udp", List.of(HERE, OTHER_NODE), List.of(HERE));
         assertThat(StaleConnections.between(before, before)).isEmpty();
@@ -74,12 +87,17 @@ class StaleConnectionsTest {
     }
 
     private static Ipv6Rules ipv6(String... tasks) {
+        return ipv6(53, tasks);
+    }
+
+    private static Ipv6Rules ipv6(int targetPort, String... tasks) {
         var addresses = Stream.of(tasks)
                 .map(task -> Ipv6Address.parse(task).orElseThrow())
                 .toList();
         var services = new TreeMap<>(Map.of(Ipv6Address.parse("fd00::100").orElseThrow(), addresses));
-        var targets =
-                addresses.stream().map(task -> new Ipv6Port.Target(task, 53)).toList();
+        var targets = addresses.stream()
+                .map(task -> new Ipv6Port.Target(task, targetPort))
+                .toList();
         return new Ipv6Rules(
                 List.of(new Ipv6Bridge("br-shop", Ipv6Subnet.parse("fd00::/64").orElseThrow(), false, services)),
                 Ipv6Rules.NONE.engineBridges(),
