@@ -32,6 +32,7 @@ final class ChangeWarnings {
         warnings.addAll(VolumeWarnings.of(draft, after, requested));
         warnings.addAll(ServiceWarnings.unservedPorts(draft));
         warnings.addAll(HostAddressWarnings.of(draft));
+        warnings.addAll(VirtualIpWarnings.givenUp(draft));
         warnings.addAll(PlacementWarnings.of(draft, after));
         warnings.addAll(ColocationCheck.warnings(draft, after));
         warnings.addAll(OtherStacks.warnings(draft));

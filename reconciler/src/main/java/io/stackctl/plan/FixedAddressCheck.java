@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.TaskAddress;
+import io.stackctl.rollout.VirtualIps;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.NetworkSpec;
 import java.util.Optional;
@@ -125,7 +126,7 @@ final class FixedAddressCheck {
     }
 
     private Optional<String> conflictWithService(Service other) {
-        if (address.equals(other.addresses().get(network.id()))) {
+        if (address.equals(other.addresses().get(network.id())) && !VirtualIps.isReserved(after, other, network.id())) {
             return Optional.of(inUse("the virtual IP of service " + other.name()));
         }
         if (other.id().equals(service.id()) || !runsTasks(service) || !runsTasks(other)) {

@@ -23,6 +23,7 @@ final class RollbackWarnings {
                                 Rollbacks.requester(rollback))));
         StackRevision current = stack.revisions().getLast();
         warnings.addAll(OverriddenChanges.warnings(draft));
+        warnings.addAll(VirtualIpWarnings.notRestored(draft));
         if (current.awaitsPreDeploy()
                 && target.result() != StackRevision.Result.SETTLED
                 && stack.settledBefore().isPresent()) {

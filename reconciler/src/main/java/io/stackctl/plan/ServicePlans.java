@@ -106,6 +106,9 @@ public final class ServicePlans {
                         ? OverriddenChanges.warnings(draft)
                         : warning(before, accepted).stream().toList());
         dataLoss(before, accepted).forEach(loss -> warnings.add(loss.message()));
+        if (draft.planned.getFirst().rollsBack()) {
+            warnings.addAll(VirtualIpWarnings.notRestored(draft));
+        }
         warnings.addAll(ChangeWarnings.of(draft, after, List.of(requested)));
         return warnings;
     }

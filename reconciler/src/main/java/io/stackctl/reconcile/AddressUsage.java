@@ -5,6 +5,7 @@ import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.VirtualIps;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -43,6 +44,9 @@ final class AddressUsage {
      */
     private final TreeMap<NetworkId, SortedSet<Ipv4Address>> fixedInStoredSpecs = new TreeMap<>();
 
+    /** The services whose virtual IP was only reserved when the network was loaded. */
+    private final TreeMap<NetworkId, SortedSet<ServiceId>> reservers = new TreeMap<>();
+
     /** Loads the networks that are not tracked yet, in one pass over all services and the tasks on these networks. */
     void load(ClusterState state, Collection<NetworkId> networks) {
         var toLoad = new TreeSet<>(networks);
@@ -63,6 +67,9 @@ final class AddressUsage {
             service.addresses().forEach((id, address) -> {
                 if (toLoad.contains(id)) {
                     state.networks().get(id).ifPresent(network -> markUsed(network, address));
+                    if (VirtualIps.isReserved(state, service, id)) {
+                        reservers.computeIfAbsent(id, _ -> new TreeSet<>()).add(service.id());
+                    }
                 }
             });
             collectFixed(state.spec(service), names, fixedInCurrentSpecs);
@@ -120,6 +127,21 @@ final class AddressUsage {
 
     void markUsed(Network network, Subnet range) {
         offset(network, range.base()).ifPresent(first -> usedOffsets(network).set(first, first + (int) range.size()));
+    }
+
+    void markFree(Network network, Ipv4Address address) {
+        offset(network, address).ifPresent(offset -> usedOffsets(network).clear(offset));
+    }
+
+    SortedSet<ServiceId> reservers(Network network) {
+        return reservers.getOrDefault(network.id(), Collections.emptySortedSet());
+    }
+
+    /** Whether the address is in the half of the subnet from which {@link #freeRange} chooses. */
+    static boolean isInUpperHalf(Network network, Ipv4Address address) {
+        return offset(network, address)
+                .filter(offset -> offset >= subnet(network).size() / 2)
+                .isPresent();
     }
 
     boolean isFree(Network network, Ipv4Address address) {

@@ -104,7 +104,8 @@ final class Addresses {
             }
             draft.addresses().load(draft.state(), List.of(network.id()));
             var reserved = AddressUsage.reservedGateway(network);
-            var address = draft.addresses().gateway(network);
+            var address = ReservedAddresses.reclaimFor(
+                    draft, network, () -> draft.addresses().gateway(network));
             if (address.isEmpty()) {
                 return new Allocation.Unavailable(exhaustedMessage(draft, network), Optional.of(network.id()));
             }
@@ -121,9 +122,13 @@ final class Addresses {
             return Optional.empty();
         }
         draft.addresses().load(draft.state(), List.of(network.id()));
-        return fixed.isPresent()
-                ? fixed.filter(address -> draft.addresses().isFree(network, address))
-                : draft.addresses().next(network);
+        return ReservedAddresses.reclaimFor(
+                draft,
+                network,
+                reserved -> fixed.map(reserved::equals).orElse(true),
+                () -> fixed.isPresent()
+                        ? fixed.filter(address -> draft.addresses().isFree(network, address))
+                        : draft.addresses().next(network));
     }
 
     private static Allocation unavailable(TickDraft draft, Network network, Optional<Ipv4Address> fixed) {

@@ -48,10 +48,18 @@ final class AttachedRanges {
     private static boolean allocate(TickDraft draft, Network found, Node node) {
         draft.addresses().load(draft.state(), List.of(found.id()));
         var network = draft.state().networks().get(found.id()).orElseThrow();
-        var range = draft.addresses().freeRange(network);
+        var range = ReservedAddresses.reclaimFor(
+                draft,
+                network,
+                reserved -> AddressUsage.isInUpperHalf(network, reserved),
+                () -> draft.addresses().freeRange(network));
+        if (range.isEmpty()) {
+            return false;
+        }
         var gateway = Optional.ofNullable(network.gateways().get(node.id()))
-                .or(() -> draft.addresses().gateway(network));
-        if (range.isEmpty() || gateway.isEmpty()) {
+                .or(() -> ReservedAddresses.reclaimFor(
+                        draft, network, () -> draft.addresses().gateway(network)));
+        if (gateway.isEmpty()) {
             return false;
         }
         var ranges = new TreeMap<>(network.ranges());

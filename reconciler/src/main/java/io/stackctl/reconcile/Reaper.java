@@ -23,6 +23,7 @@ final class Reaper implements Stage {
             }
         }
         UnreferencedObjects.removeSpecs(draft);
+        ReservedAddresses.releaseExpired(draft);
         if (draft.sweeps()) {
             UnreferencedObjects.removeNetworks(draft);
             UnreferencedObjects.removeStacks(draft);

@@ -2,14 +2,10 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Network;
-import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.SpecKey;
 import io.stackctl.spec.EndpointMode;
-import io.stackctl.spec.ServiceSpec;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -19,18 +15,13 @@ import java.util.stream.Stream;
 final class VirtualIpAllocator {
     private VirtualIpAllocator() {}
 
-    /** Releases the virtual IPs on networks that services have left, and allocates the missing ones. */
+    /** Allocates the missing virtual IPs. {@link ReservedAddresses} releases them. */
     static void allocate(TickDraft draft) {
         if (!draft.state().settings().supportsMultiNodeNetworks()) {
             return;
         }
         var services =
                 draft.services().stream().filter(service -> !service.removing()).toList();
-        for (var service : services) {
-            if (!service.addresses().isEmpty()) {
-                releaseUnused(draft, service);
-            }
-        }
         // Loading the addresses of a network visits every task of the cluster, so all networks are loaded together.
         var networks = services.stream()
                 .flatMap(service -> networksWithoutVip(draft, service))
@@ -65,7 +56,8 @@ final class VirtualIpAllocator {
         if (network.vxlan().isEmpty()) {
             return false;
         }
-        var free = draft.addresses().next(network);
+        var free = ReservedAddresses.reclaimFor(
+                draft, network, () -> draft.addresses().next(network));
         if (free.isEmpty()) {
             return false;
         }
@@ -78,34 +70,5 @@ final class VirtualIpAllocator {
             draft.addresses().markUsed(network, free.get());
         }
         return true;
-    }
-
-    /**
-     * Releases a virtual IP once the last outdated task on its network has ended and no rollback can return the service
-     * to that network.
-     */
-    private static void releaseUnused(TickDraft draft, Service service) {
-        var specs = new TreeSet<SpecKey>();
-        specs.add(service.spec());
-        if (!(service.progress() instanceof Progress.Settled)) {
-            service.previous().ifPresent(version -> specs.add(new SpecKey(service.id(), version)));
-        }
-        for (var task : draft.state().tasks().of(service.id())) {
-            if (task.alive() && OutdatedTasks.isOutdated(draft, service, task)) {
-                specs.add(task.spec());
-            }
-        }
-        for (var id : service.addresses().keySet()) {
-            var name = draft.state().networks().get(id).map(Network::name);
-            if (specs.stream().noneMatch(key -> needsVirtualIp(draft.state().spec(key), name))) {
-                var current = draft.state().services().get(service.id()).orElseThrow();
-                draft.put(new Change.PutService(current.withoutAddress(id)));
-            }
-        }
-    }
-
-    private static boolean needsVirtualIp(ServiceSpec spec, Optional<String> network) {
-        return spec.endpointMode() == EndpointMode.VIP
-                && spec.networks().stream().anyMatch(attachment -> network.equals(Optional.of(attachment.network())));
     }
 }

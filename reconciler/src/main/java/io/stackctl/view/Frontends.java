@@ -13,6 +13,7 @@ import io.stackctl.spec.PortSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Builds the frontends of one service: its published ports with their serving tasks. */
@@ -59,6 +60,7 @@ final class Frontends {
                 .filter(port -> port.mode() == PortSpec.PublishMode.INGRESS)
                 .flatMap(port -> port.published().stream()
                         .map(number -> frontend(
+                                state,
                                 service,
                                 port,
                                 number,
@@ -69,6 +71,7 @@ final class Frontends {
     }
 
     private static Frontend frontend(
+            ClusterState state,
             Service service,
             PortSpec port,
             int number,
@@ -86,7 +89,7 @@ final class Frontends {
                 transit.map(TransitPort::number),
                 port.parkTimeout(),
                 port.proxyProtocol(),
-                parkedServicePort(service, port));
+                parkedServicePort(state, service, port));
     }
 
     /**
@@ -94,16 +97,25 @@ final class Frontends {
      * x-park}). Empty for PROXY protocol ports, whose header would be prepended to a container's data, and for ports
      * bound to one address, which containers cannot reach.
      */
-    private static Optional<Frontend.ServicePort> parkedServicePort(Service service, PortSpec port) {
+    private static Optional<Frontend.ServicePort> parkedServicePort(
+            ClusterState state, Service service, PortSpec port) {
         boolean parked = port.parkTimeout().isPresent()
                 && port.protocol() == PortSpec.Protocol.TCP
                 && port.hostAddress().isEmpty()
-                && !port.proxyProtocol()
-                && !service.addresses().isEmpty();
-        return parked
-                ? Optional.of(
-                        new Frontend.ServicePort(List.copyOf(service.addresses().values()), port.target()))
-                : Optional.empty();
+                && !port.proxyProtocol();
+        if (!parked) {
+            return Optional.empty();
+        }
+        // An address that is reserved on a network that the service has left must not lead to its tasks.
+        var addresses = service.addresses().entrySet().stream()
+                .filter(entry -> state.networks()
+                        .get(entry.getKey())
+                        .filter(network -> state.spec(service).networks().stream()
+                                .anyMatch(attachment -> attachment.network().equals(network.name())))
+                        .isPresent())
+                .map(Map.Entry::getValue)
+                .toList();
+        return addresses.isEmpty() ? Optional.empty() : Optional.of(new Frontend.ServicePort(addresses, port.target()));
     }
 
     /** If no task's version has the port, there is no harm in trying them all, unless connections can wait for one that has. */

@@ -161,7 +161,7 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
     }
 
     /**
-     * A service that was switched to {@code dnsrr} keeps its virtual IP for a while for clients that cached it, but DNS
+     * A service that was switched to {@code dnsrr} keeps its virtual IP for clients that cached it, but DNS
      * no longer returns it.
      */
     private static Optional<Ipv4Address> virtualIp(ClusterState state, Service service, NetworkId network) {

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.TaskAddress;
+import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Mode;
@@ -118,6 +119,19 @@ class FixedAddressCheckTest {
         assertRefused(stack(web, fixed("demo_dns", "172.30.5.225")), "node node-a uses for standalone containers");
         assertThat(cluster.plan(stack(Specs.image(web, "image:2"), fixed("demo_dns", "172.30.5.4")), Deploys.PLAIN))
                 .as("the same deploy replaces the holder")
+                .isInstanceOf(Planned.Accepted.class);
+    }
+
+    @Test
+    void aVirtualIpThatIsOnlyReservedCanBeTaken() {
+        var web = Specs.endpoint(Specs.service("demo_web"), EndpointMode.DNSRR);
+        cluster.deploy(stack(web));
+        cluster.settle();
+        var network = cluster.state().networks().values().findFirst().orElseThrow();
+        cluster.change(new Change.PutService(
+                service("demo_web").withAddresses(Immutable.sorted(Map.of(network.id(), address("172.30.5.3"))))));
+
+        assertThat(cluster.plan(stack(web, fixed("demo_dns", "172.30.5.3")), Deploys.PLAIN))
                 .isInstanceOf(Planned.Accepted.class);
     }
 

@@ -17,6 +17,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskAddress;
 import io.stackctl.cluster.TransitPort;
 import io.stackctl.plan.Specs;
+import io.stackctl.rollout.VirtualIps;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the allocation of virtual IPs and transit ports to services. */
 class ServiceAllocationTest {
     private static final ServiceId SERVICE = new ServiceId("service");
+    private static final ServiceId OTHER = new ServiceId("other");
 
     private ClusterState state = ClusterState.EMPTY.with(List.of(
             new Change.PutSettings(ClusterSettings.INITIAL.withFormat(2)),
@@ -57,6 +59,82 @@ class ServiceAllocationTest {
         put(new Change.PutTask(task("10.9.0.77", Phase.RUNNING)));
         deploy(Specs.endpoint(on("back"), EndpointMode.DNSRR));
         assertThat(addresses()).isEmpty();
+    }
+
+    @Test
+    void aServiceGetsItsAddressBackAfterLeavingANetworkOrUsingDnsrr() {
+        deploy(on("back", "front"));
+        var given = addresses();
+        deploy(on("front"));
+        deploy(Specs.endpoint(on("front"), EndpointMode.DNSRR));
+        assertThat(addresses()).isEmpty();
+        deploy(on("back", "front"));
+        assertThat(addresses()).isEqualTo(given);
+    }
+
+    @Test
+    void aReservationEndsWithTheLastSpecThatHasTheNetwork() {
+        deploy(on("back", "front"));
+        deploy(Specs.endpoint(on("front"), EndpointMode.DNSRR));
+        assertThat(service().addresses()).hasSize(2);
+        put(new Change.RemoveSpec(new SpecKey(SERVICE, SpecVersion.FIRST)));
+        assertThat(service().addresses()).containsOnlyKeys(new NetworkId("front"));
+    }
+
+    @Test
+    void aFullSubnetGivesAReservedAddressToAnotherService() {
+        put(new Change.PutNetwork(network("back", "10.9.0.0/30")));
+        deploy(on("back"));
+        deploy(OTHER, on("back"));
+        assertThat(state.services().get(OTHER).orElseThrow().addresses()).isEmpty();
+        deploy(on("front"));
+        assertThat(state.services().get(OTHER).orElseThrow().addresses()).containsValue(address("10.9.0.2"));
+        assertThat(service().addresses()).containsOnlyKeys(new NetworkId("front"));
+    }
+
+    @Test
+    void aFullSubnetGivesAReservedAddressToATask() {
+        put(new Change.PutNetwork(network("back", "10.9.0.0/30")));
+        deploy(on("back"));
+        deploy(Specs.endpoint(on("back"), EndpointMode.DNSRR));
+        assertThat(addressOfNewTask()).isEqualTo(address("10.9.0.2"));
+        assertThat(service().addresses()).isEmpty();
+    }
+
+    @Test
+    void aReservedAddressYieldsToAFixedAddress() {
+        deploy(on("back", "front"));
+        var named = new NetworkAttachment("back", List.of(), Immutable.emptyMap(), Ipv4Address.parse("10.9.0.2"));
+        deploy(Specs.endpoint(on("back").withNetworks(List.of(named)), EndpointMode.DNSRR));
+        assertThat(addressOfNewTask()).isEqualTo(address("10.9.0.2"));
+        assertThat(service().addresses()).containsOnlyKeys(new NetworkId("front"));
+    }
+
+    @Test
+    void aReservedAddressDoesNotDelayTheRemovalOfItsNetwork() {
+        deploy(on("back", "front"));
+        deploy(on("front"));
+        var back = state.networks().get(new NetworkId("back")).orElseThrow();
+        put(new Change.PutNetwork(back.markedForRemoval()));
+        var draft = draft();
+        UnreferencedObjects.removeNetworks(draft);
+        state = state.with(draft.changes());
+        assertThat(state.networks().contains(back.id())).isFalse();
+        assertThat(service().addresses()).containsOnlyKeys(new NetworkId("front"));
+    }
+
+    private Ipv4Address addressOfNewTask() {
+        var draft = draft();
+        new Replicator().run(draft);
+        put(draft.changes().toArray(Change[]::new));
+        return state.tasks()
+                .of(SERVICE)
+                .values()
+                .findFirst()
+                .orElseThrow()
+                .addresses()
+                .getFirst()
+                .address();
     }
 
     @Test
@@ -114,11 +192,15 @@ class ServiceAllocationTest {
     }
 
     private void deploy(ServiceSpec spec) {
-        var live = state.services().get(SERVICE);
+        deploy(SERVICE, spec);
+    }
+
+    private void deploy(ServiceId id, ServiceSpec spec) {
+        var live = state.services().get(id);
         var version = live.map(service -> service.version().next()).orElse(SpecVersion.FIRST);
         var next = live.map(service -> service.moved(version, Progress.SETTLED, Tasks.START))
                 .orElseGet(() -> new Service(
-                        SERVICE,
+                        id,
                         Optional.empty(),
                         spec.name(),
                         version,
@@ -128,19 +210,28 @@ class ServiceAllocationTest {
                         Tasks.START,
                         Tasks.START,
                         false));
-        put(new Change.PutSpec(new SpecKey(SERVICE, version), spec), new Change.PutService(next));
+        put(new Change.PutSpec(new SpecKey(id, version), spec), new Change.PutService(next));
     }
 
     private void put(Change... changes) {
         state = state.with(List.of(changes));
-        var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
-        var draft = new TickDraft(state, observed, () -> "id", TickWork.everything(state));
+        var draft = draft();
         new Allocator().run(draft);
+        ReservedAddresses.releaseExpired(draft);
         state = state.with(draft.changes());
     }
 
+    private TickDraft draft() {
+        var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
+        return new TickDraft(state, observed, () -> "id", TickWork.everything(state));
+    }
+
+    private Service service() {
+        return state.services().get(SERVICE).orElseThrow();
+    }
+
     private SortedMap<NetworkId, Ipv4Address> addresses() {
-        return state.services().get(SERVICE).orElseThrow().addresses();
+        return VirtualIps.inUse(state, service());
     }
 
     private static ServiceSpec on(String... networks) {

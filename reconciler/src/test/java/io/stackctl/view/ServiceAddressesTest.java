@@ -35,7 +35,9 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Subnet;
 import io.stackctl.spec.Platform;
+import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Subnet;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,28 @@ class ServiceAddressesTest {
     @Test
     void anAddressRoutesToTheTasksThatServeAndCanBeReached() {
         assertThat(served(start)).isEqualTo("[10.9.0.100=[10.9.0.11, 10.9.0.12]]");
+    }
+
+    @Test
+    void connectionsAreNotHeldAtAnAddressOnANetworkThatTheServiceHasLeft() {
+        var port = new PortSpec(
+                80,
+                Optional.of(8080),
+                PortSpec.Protocol.TCP,
+                PortSpec.PublishMode.INGRESS,
+                Optional.empty(),
+                Optional.of(Duration.ofSeconds(30)),
+                false);
+        var web = service("web", "10.9.0.100").withPorts(List.of(port));
+        var attached = ClusterState.EMPTY.with(
+                List.of(new Change.PutNetwork(network()), spec("web"), new Change.PutService(web)));
+        var left =
+                attached.with(new Change.PutSpec(web.spec(), attached.spec(web).withNetworks(List.of())));
+
+        assertThat(Frontends.of(attached, web, List.of()).getFirst().parkedServicePort())
+                .contains(new Frontend.ServicePort(List.of(address("10.9.0.100")), 80));
+        assertThat(Frontends.of(left, web, List.of()).getFirst().parkedServicePort())
+                .isEmpty();
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.stackctl.cluster.NetworkIndex;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.TaskAddress;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.view.Frontend;
 import io.stackctl.view.NodePicture;
@@ -90,13 +91,25 @@ public record Client(World world, Agent origin, Route route) {
     }
 
     private Stream<Boolean> throughName(Route.ServiceName name) {
-        NetworkId network =
-                NetworkIndex.named(world.state, name.network()).orElseThrow().id();
+        return throughAddresses(name, resolve(name));
+    }
+
+    List<Ipv4Address> resolve(Route.ServiceName name) {
+        return Optional.ofNullable(applied(origin).zones().get(networkOf(name)))
+                .map(zone -> zone.names().getOrDefault(name.name(), List.of()))
+                .orElse(List.of());
+    }
+
+    Stream<Boolean> throughAddresses(Route.ServiceName name, List<Ipv4Address> addresses) {
+        NetworkId network = networkOf(name);
         var virtualIps = applied(origin).services().getOrDefault(network, Table.empty());
-        return Optional.ofNullable(applied(origin).zones().get(network)).stream()
-                .flatMap(zone -> zone.names().getOrDefault(name.name(), List.of()).stream())
+        return addresses.stream()
                 .flatMap(address -> virtualIps.get(address).orElse(List.of(address)).stream())
                 .map(address -> listensAt(new TaskAddress(network, address), name.port()));
+    }
+
+    private NetworkId networkOf(Route.ServiceName name) {
+        return NetworkIndex.named(world.state, name.network()).orElseThrow().id();
     }
 
     private boolean listensAt(TaskAddress address, int port) {

@@ -4,7 +4,6 @@ import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Progress;
 import io.stackctl.simulation.engine.World;
-import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -56,7 +55,7 @@ public final class UniqueAddresses implements Invariant {
         }
     }
 
-    /** A service releases its virtual IP on networks that it has left. */
+    /** A service releases its virtual IP on networks that it has left, once no rollback can return to them. */
     @Override
     public void atTheEnd(World world) {
         for (var service : world.state.services()) {
@@ -64,13 +63,11 @@ public final class UniqueAddresses implements Invariant {
                 continue;
             }
             var specs = new ArrayList<ServiceSpec>();
-            specs.add(world.state.spec(service));
-            for (var task : world.state.tasks().of(service.id())) {
-                var has = world.state.spec(task.spec());
-                if (task.alive() && !specs.getFirst().keepsTasksOf(has)) {
-                    specs.add(has);
+            world.state.specs().forEach((key, spec) -> {
+                if (key.service().equals(service.id())) {
+                    specs.add(spec);
                 }
-            }
+            });
             for (var id : service.addresses().keySet()) {
                 var name = world.state.networks().get(id).orElseThrow().name();
                 Violation.unless(
@@ -83,8 +80,7 @@ public final class UniqueAddresses implements Invariant {
     }
 
     private static boolean addressed(ServiceSpec spec, String network) {
-        return spec.endpointMode() == EndpointMode.VIP
-                && spec.networks().stream().anyMatch(it -> it.network().equals(network));
+        return spec.networks().stream().anyMatch(it -> it.network().equals(network));
     }
 
     private static void hold(

@@ -3,11 +3,13 @@ package io.stackctl.simulation.operator;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.outage.Outage;
+import io.stackctl.simulation.engine.CachingClient;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -32,6 +34,8 @@ public final class EditGuarantees {
         ObservedRollout first = cluster.deploy(original, original).orElseThrow();
         Violation.unless(first.converged() && first.unreachable().isEmpty(), "the baseline does not work");
         checkPlan(first);
+        List<CachingClient> caching = cluster.cachingClients();
+        Violation.unless(!caching.isEmpty(), "no client has cached an address");
 
         Optional<ObservedRollout> deploy = cluster.deploy(original, edited);
         if (deploy.isEmpty() || deploy.get().changedNothing()) {
@@ -49,6 +53,7 @@ public final class EditGuarantees {
                 "the rollback does not restore the service: converged is %s, and %s do not work",
                 rollback.get().converged(),
                 rollback.get().unreachable());
+        caching.forEach(client -> Violation.unless(client.succeeds(), "%s fail after the rollback", client));
     }
 
     private void judge(ObservedRollout rollout) {

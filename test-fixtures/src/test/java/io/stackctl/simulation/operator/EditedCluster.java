@@ -8,6 +8,7 @@ import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.simulation.engine.CachingClient;
 import io.stackctl.simulation.engine.Client;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.engine.Route;
@@ -29,6 +30,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A healthy cluster that runs one command at a time under requests, and reports what happened. */
 final class EditedCluster {
@@ -69,6 +71,15 @@ final class EditedCluster {
         var request =
                 new StackRequests.Rollback(handlers.id(), EditScenario.STACK, new RollbackIntent.Back(), "", "", false);
         return observe(request, true, from, to);
+    }
+
+    /** Clients that resolve the service's names now, and never again. */
+    List<CachingClient> cachingClients() {
+        return routes.stream()
+                .flatMap(route -> route instanceof Route.ServiceName name
+                        ? CachingClient.onNodesWithVirtualIps(world, name).stream()
+                        : Stream.empty())
+                .toList();
     }
 
     String refusal() {

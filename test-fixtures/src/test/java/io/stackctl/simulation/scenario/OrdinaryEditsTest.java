@@ -60,6 +60,7 @@ class OrdinaryEditsTest {
             GLOBAL      | placement.constraints.value west; container.image broken:1 | failed
             STOP_FIRST  | container.image good:2; mode.Replicated.replicas 1 | converged
             START_FIRST | networks.network two                          | downtime announced
+            START_FIRST | ports none; endpointMode DNSRR                | converged
             ONE_REPLICA | container.image good:2; update.order STOP_FIRST | advice followed
             """)
     void commonEditsKeepTheGuarantees(EditCase.Baseline baseline, String edits, String outcome) {

@@ -16,6 +16,7 @@ import io.stackctl.node.control.loop.RootRotation;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.rollout.SlotWait;
+import io.stackctl.rollout.VirtualIps;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -261,7 +262,7 @@ public final class Listings {
                 .addAllStalledRestores(SlotWait.Restore.stalledVolumes(state, service));
         service.stack().flatMap(id -> state.stacks().get(id)).map(Stack::name).ifPresent(message::setStackName);
         quarantines.get(Workload.of(service)).map(QuarantineCodec::toMessage).ifPresent(message::setQuarantine);
-        service.addresses()
+        VirtualIps.inUse(state, service)
                 .forEach((id, address) -> state.networks()
                         .get(id)
                         .flatMap(Network::subnet)

@@ -16,6 +16,7 @@ import io.stackctl.inspect.StateObjects;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.port.TargetChange;
 import io.stackctl.release.Scaling;
+import io.stackctl.rollout.VirtualIps;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
@@ -85,7 +86,7 @@ final class ServiceReads {
                 service,
                 spec,
                 previous,
-                ServiceDetails.addresses(service, objects),
+                ServiceDetails.addresses(service.withAddresses(VirtualIps.inUse(state, service)), objects),
                 shownSpec -> SubmittedJson.of(shownSpec, objects, defaults));
         boolean settledInPlace =
                 service.progress() instanceof Progress.Settled && !lastUpdateReplacedTasks(spec, previous);
