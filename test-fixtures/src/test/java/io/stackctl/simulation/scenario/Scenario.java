@@ -1,6 +1,8 @@
 package io.stackctl.simulation.scenario;
 
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.simulation.engine.ClockSteps;
 import io.stackctl.simulation.engine.Coverage;
@@ -14,6 +16,7 @@ import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.simulation.operator.ManualOperations;
 import io.stackctl.simulation.operator.Updates;
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +31,9 @@ final class Scenario {
 
     /** Extra time to clean up tasks whose deadline expired at the last moment. */
     private static final Duration AFTERMATH = Duration.ofMinutes(1);
+
+    /** For this long, a service that is awaited as a migration and never exits suspends its dependents' deadlines. */
+    private static final Duration LONGEST_MIGRATION = Duration.ofHours(24);
 
     private final World world;
     private final Requests requests;
@@ -120,7 +126,23 @@ final class Scenario {
         world.runUntil(end);
         world.runUntil(end.plus(QUIET));
         world.runUntil(world.now.plus(deadlinesLeft()).plus(AFTERMATH));
+        if (rolloutAwaitsMigration()) {
+            world.runUntil(world.now.plus(LONGEST_MIGRATION).plus(QUIET));
+            world.runUntil(world.now.plus(deadlinesLeft()).plus(AFTERMATH));
+        }
         end();
+    }
+
+    private boolean rolloutAwaitsMigration() {
+        return world.state
+                .services()
+                .values()
+                .filter(service -> service.progress() instanceof Progress.Rolling)
+                .flatMap(service -> world.state.tasks().of(service.id()).values())
+                .filter(Task::alive)
+                .flatMap(task -> task.waitReason().stream())
+                .anyMatch(reason -> reason instanceof WaitReason.Dependency dependency
+                        && dependency.condition() == Condition.COMPLETED);
     }
 
     /** Each slot of an unfinished rollout may hit its deadline in turn, and again during the rollback. */
