@@ -95,7 +95,9 @@ final class Evacuator implements Stage {
             ReplacementGate gate,
             Place place) {
         if (!(place.slot() instanceof Slot.Replica)) {
-            return; // A global task is bound to its node and never moves.
+            // A global task is bound to its node and never moves.
+            postponeUpdateOnLostNode(draft, service, place);
+            return;
         }
         var staying = place.occupants();
         if (staying.size() == 1
@@ -125,6 +127,19 @@ final class Evacuator implements Stage {
             if (mustCancel(draft, service, allowed, staying) || mustBeRecreated(draft, service, gate, staying)) {
                 draft.put(TaskShutdown.begin(draft, staying.getLast(), Desired.REMOVE));
             }
+        }
+    }
+
+    /** The old task may still be serving, so it stays, and the slot takes its turn again once the node is back. */
+    private static void postponeUpdateOnLostNode(TickDraft draft, Service service, Place place) {
+        if (draft.allNodesKeepTasks() || place.occupants().size() != 2) {
+            return;
+        }
+        Task next = place.occupants().getLast();
+        if (place.occupants().stream().allMatch(Task::alive)
+                && RestartRules.canReschedule(draft.spec(service).restart(), next)
+                && LostSlots.canWaitForNode(draft, service, place)) {
+            draft.put(TaskShutdown.begin(draft, next, Desired.REMOVE));
         }
     }
 

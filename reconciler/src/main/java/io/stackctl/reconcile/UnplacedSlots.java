@@ -64,7 +64,9 @@ final class UnplacedSlots {
             // The slot has the spec, and only waits to move.
             return new SlotRolloutState(SlotAvailability.outdated(place), Stage.LEFT_OUT, Optional.empty());
         }
-        boolean unrelatedToSpec = slot.wasAlreadyBroken() || Replacement.isOnDrainedNode(draft, place);
+        boolean unrelatedToSpec = slot.wasAlreadyBroken()
+                || Replacement.isOnDrainedNode(draft, place)
+                || LostSlots.hasLostItsTask(draft, place);
         boolean specIsBlameless = (unrelatedToSpec && lastProgress.isPresent()) || wasAlreadyStranded(place);
         if (specIsBlameless && needsOperator(task) && hasWaited(task, Thresholds.BLOCKED_GRACE)) {
             // A spec that has run nowhere still gets the failure action.
