@@ -36,7 +36,7 @@ final class ProjectDefaults {
     /**
      * Defaults the restart condition to {@code none}, because Compose does not restart a container unless the file sets
      * a restart policy. Jobs and scheduled services keep their own defaults. So does an exported project, which has the
-     * lifecycle label and omits the default policy of a stack.
+     * lifecycle label and omits the default policy of a stack. A label records that the key is missing, because a drain then moves a server.
      */
     private static Yaml.Mapping restart(Yaml.Key name, Yaml.Mapping service) {
         ValueReader reader = ValueReader.of(service);
@@ -44,12 +44,19 @@ final class ProjectDefaults {
         boolean runsToCompletion = deploy.text("mode").orElse("").endsWith("-job") || reader.has(ScheduleExtension.KEY);
         boolean exported = deploy.section("labels").has(ProjectLifecycle.LABEL);
         String restart = reader.text("restart").orElse(runsToCompletion || exported ? "" : "no");
-        return deploy.has("restart_policy") || !restart.equals("no")
-                ? service
+        if (deploy.has("restart_policy") || !restart.equals("no")) {
+            return service;
+        }
+        Yaml.Mapping neverRestarted = Trees.put(
+                service.without("restart"),
+                List.of("deploy", "restart_policy", "condition"),
+                Yaml.Scalar.text("none", name.span()));
+        return reader.text("restart").isPresent()
+                ? neverRestarted
                 : Trees.put(
-                        service.without("restart"),
-                        List.of("deploy", "restart_policy", "condition"),
-                        Yaml.Scalar.text("none", name.span()));
+                        neverRestarted,
+                        List.of("deploy", "labels", ProjectLabels.RESTART_KEY),
+                        Yaml.Scalar.text(ProjectLabels.RESTART_OMITTED, name.span()));
     }
 
     /** Turns {@code restart: true} of dependencies into a service label. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class ServiceWarnings {
     private ServiceWarnings() {}
 
-    /** Names only new services, because Compose's default cannot be told from a deliberate {@code restart: no}. */
+    /** Names only new services, so that a deliberate choice is not questioned in every deploy. */
     static List<String> missingRestartPolicies(PlanDraft draft) {
         var names = new TreeSet<String>();
         for (PlannedService service : draft.planned) {

@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.text.SecretMasking;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,11 +28,18 @@ public record SpecDiff(List<FieldChange> fields) {
     public static SpecDiff between(ServiceSpec before, ServiceSpec after) {
         var oldFields = ServiceFields.of(before).all();
         var newFields = ServiceFields.of(after).all();
-        var normalized = between(ServiceFields.of(before.normalized()), ServiceFields.of(after.normalized()));
+        var normalized = between(comparableFields(before, after), comparableFields(after, before));
         var diff = new SpecDiff(normalized.fields.stream()
                 .map(field -> change(field.path(), oldFields, newFields).orElse(field))
                 .toList());
         return after.replacementCause(before).map(diff::withCause).orElseGet(diff::inPlace);
+    }
+
+    /** Whether the file has {@code restart: "no"} is known only if both specs record it. */
+    private static Fields comparableFields(ServiceSpec spec, ServiceSpec other) {
+        String key = ProjectLabels.comparableWith(other, spec).labels().get(ProjectLabels.RESTART_KEY);
+        Fields fields = ServiceFields.of(spec.normalized());
+        return ProjectLabels.RESTART_STATED.equals(key) ? fields.addInPlace("restart", "no") : fields;
     }
 
     public static SpecDiff between(NetworkSpec before, NetworkSpec after) {

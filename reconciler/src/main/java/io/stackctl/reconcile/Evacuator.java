@@ -11,6 +11,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.rollout.DrainedServers;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
@@ -107,7 +108,8 @@ final class Evacuator implements Stage {
             var old = staying.getFirst();
             if (old.alive()
                     && !RestartRules.canReschedule(draft.spec(service).restart(), old)
-                    && !mustJoinGroup(draft, service, old)) {
+                    && !mustJoinGroup(draft, service, old)
+                    && !isDrainedServer(draft, service, old)) {
                 stopIfEvicted(draft, service, allowed, old);
             } else if (old.alive()
                     && mustMove(draft, service, allowed, old)
@@ -124,7 +126,10 @@ final class Evacuator implements Stage {
                         Restarter.carriedOver(draft, place, old)));
             }
         } else if (staying.size() == 2) {
-            if (mustCancel(draft, service, allowed, staying) || mustBeRecreated(draft, service, gate, staying)) {
+            if (hasExitedBeforeItsMove(draft, service, staying.getFirst(), staying.getLast())) {
+                // Removing the replacement would free the slot, which would then be filled again.
+                draft.put(TaskShutdown.begin(draft, staying.getLast(), Desired.SHUTDOWN));
+            } else if (mustCancel(draft, service, allowed, staying) || mustBeRecreated(draft, service, gate, staying)) {
                 draft.put(TaskShutdown.begin(draft, staying.getLast(), Desired.REMOVE));
             }
         }
@@ -151,6 +156,32 @@ final class Evacuator implements Stage {
         if (!draft.isLost(task.node()) && mustMove(draft, service, allowed, task) && !awaitsSwitchover(draft, task)) {
             draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
         }
+    }
+
+    /** A lost node or a reboot is no drain, and a standby has its own way to move the task. */
+    private static boolean isDrainedServer(TickDraft draft, Service service, Task task) {
+        return DrainedServers.appliesTo(draft.spec(service))
+                && DrainedServers.isServer(draft.spec(task), task)
+                && isOnDrainedNode(draft, task)
+                && !draft.isLost(task.node())
+                && !awaitsSwitchover(draft, task);
+    }
+
+    /** The replacement of a drained server must not become a restart, nor run finished work again. */
+    private static boolean hasExitedBeforeItsMove(TickDraft draft, Service service, Task old, Task next) {
+        return DrainedServers.appliesTo(draft.spec(service))
+                && (old.phase() == Phase.COMPLETE || old.phase() == Phase.FAILED)
+                && next.desired() == Desired.READY
+                && isOnDrainedNode(draft, old)
+                && draft.spec(next).keepsTasksOf(draft.spec(old))
+                && !awaitsSwitchover(draft, old);
+    }
+
+    private static boolean isOnDrainedNode(TickDraft draft, Task task) {
+        return task.node()
+                .flatMap(draft.state().nodes()::get)
+                .filter(node -> node.availability() == Node.Availability.DRAIN)
+                .isPresent();
     }
 
     /** The move from a drained node to the standby replaces the task, whatever its restart policy. */
@@ -184,7 +215,8 @@ final class Evacuator implements Stage {
         var next = staying.getLast();
         if (next.alive()
                 && (draft.isLost(next.node()) || isStuckOnOutOfSyncNode(draft, service, next))
-                && RestartRules.canReschedule(draft.spec(service).restart(), next)) {
+                && (RestartRules.canReschedule(draft.spec(service).restart(), next)
+                        || isDrainedServer(draft, service, old))) {
             return true;
         }
         boolean stays = old.alive() && old.node().isPresent() && !mustMove(draft, service, allowed, old);

@@ -73,7 +73,9 @@ public enum Feature {
     /** A task reports its loopback listeners, and which of its ports may be incidental. */
     PORT_EVIDENCE(13),
     /** A node records whose writes a copy of a volume has taken over, and names the copies that it deletes at once. */
-    COPY_LINEAGE(13);
+    COPY_LINEAGE(13),
+    /** A drain moves a project's server whose file has no {@code restart} key. */
+    DRAINED_SERVERS(13);
 
     private final int format;
 

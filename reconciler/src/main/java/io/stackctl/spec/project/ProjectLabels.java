@@ -16,6 +16,15 @@ public final class ProjectLabels {
     /** Identifies the project's repository or directory. Absent in a spec from a client before 1.3.0. */
     public static final String ORIGIN = OF_CLIENT + "origin";
 
+    /**
+     * Says why a service is never restarted: {@link #RESTART_OMITTED} or {@link #RESTART_STATED}. Older clients do not
+     * set it, so it is a change only between two specs that both have it.
+     */
+    public static final String RESTART_KEY = OF_CLIENT + "restart-key";
+
+    public static final String RESTART_OMITTED = "omitted";
+    public static final String RESTART_STATED = "stated";
+
     public static final String CONTAINER_NAME = OF_FILE + "container-name";
 
     /** The labels that describe one mount or file, whose target ends the key. */
@@ -68,8 +77,12 @@ public final class ProjectLabels {
     /** The spec without the labels that do not count when a deploy compares it with {@code other}. */
     public static ServiceSpec comparableWith(ServiceSpec other, ServiceSpec spec) {
         return spec.labels().containsKey(ORIGIN) && other.labels().containsKey(ORIGIN)
-                ? withoutClientLabels(spec)
+                ? without(spec, key -> key.startsWith(OF_CLIENT) && !isComparable(key, other))
                 : withoutAny(spec);
+    }
+
+    private static boolean isComparable(String clientLabel, ServiceSpec other) {
+        return clientLabel.equals(RESTART_KEY) && other.labels().containsKey(RESTART_KEY);
     }
 
     private static ServiceSpec without(ServiceSpec spec, Predicate<String> omitted) {

@@ -4,6 +4,7 @@ import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.FileObject;
 import io.stackctl.compose.model.FileUse;
 import io.stackctl.compose.model.Service;
+import io.stackctl.spec.Restart;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.project.ProjectLabels;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Labels a project's services with where they come from, and with which of their secrets and configs are executable there. */
+/** Labels a project's services with where they come from, whether they refuse restarts explicitly, and which of their secrets and configs are executable there. */
 public final class ProjectOrigin {
     private ProjectOrigin() {}
 
@@ -22,6 +23,9 @@ public final class ProjectOrigin {
                 .map(spec -> {
                     var labels = new TreeMap<>(spec.labels());
                     labels.put(ProjectLabels.ORIGIN, origin);
+                    if (spec.restart().condition() == Restart.Condition.NONE) {
+                        labels.putIfAbsent(ProjectLabels.RESTART_KEY, ProjectLabels.RESTART_STATED);
+                    }
                     Service service = file.services()
                             .get(spec.name().substring(stack.name().length() + 1));
                     if (service != null) {

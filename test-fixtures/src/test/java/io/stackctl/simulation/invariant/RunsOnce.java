@@ -1,6 +1,7 @@
 package io.stackctl.simulation.invariant;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
@@ -12,6 +13,8 @@ import io.stackctl.rollout.SlotHealth;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLabels;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.standby.StandbyGroups;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeOperations;
@@ -43,6 +46,8 @@ public final class RunsOnce implements Invariant {
                     && task.phase() == Phase.ORPHANED
                     && hasStandby(world, task)) {
                 requested.put(task.service(), world.now);
+            } else if (change instanceof Change.PutTask(var task) && hasServerOnDrainedNode(world, task)) {
+                requested.put(task.service(), world.now);
             } else if (change instanceof Change.PutVolume(var volume)
                     && !volume.restores().isEmpty()) {
                 VolumeOperations.tasks(world.state, volume.name(), volume::awaitsRestore)
@@ -57,6 +62,27 @@ public final class RunsOnce implements Invariant {
                         .forEach(task -> requested.put(task.service(), world.now));
             }
         }
+    }
+
+    /** A drain asks for a project's server without a {@code restart} key to continue elsewhere. */
+    private static boolean hasServerOnDrainedNode(World world, Task task) {
+        return world.state.specs().get(task.spec()).stream()
+                .filter(spec ->
+                        ProjectLabels.RESTART_OMITTED.equals(spec.labels().get(ProjectLabels.RESTART_KEY)))
+                .filter(spec -> !ProjectLifecycle.isOneShot(spec))
+                .flatMap(spec -> world.state
+                        .tasks()
+                        .of(task.service())
+                        .values()
+                        .filter(other -> other.alive()
+                                && (spec.container().healthcheck().isPresent()
+                                        || !other.status()
+                                                .activity()
+                                                .ports()
+                                                .open()
+                                                .isEmpty())))
+                .flatMap(other -> other.node().flatMap(world.state.nodes()::get).stream())
+                .anyMatch(node -> node.availability() == Node.Availability.DRAIN);
     }
 
     private static boolean hasStandby(World world, Task task) {

@@ -1,7 +1,12 @@
 package io.stackctl.cli.commands.node;
 
+import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.format.Feature;
+import io.stackctl.rollout.DrainedServers;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -13,12 +18,15 @@ import java.util.List;
 final class DrainWarnings {
     private DrainWarnings() {}
 
-    /** {@code onNode} has the node's tasks from before the drain. */
-    static List<String> of(Responses.Tasks onNode) {
+    /** {@code onNode} has the node's tasks from before the drain, and {@code nodes} all nodes of the cluster. */
+    static List<String> of(Responses.Tasks onNode, List<Node> nodes) {
+        boolean serversMove =
+                ManagerFormats.firstWithout(Feature.DRAINED_SERVERS, nodes).isEmpty();
         var warnings = new ArrayList<String>();
         for (var service : onNode.services()) {
             ServiceSpec spec = service.spec();
             boolean runs = service.tasks().stream()
+                    .filter(task -> !(serversMove && isMovedAsServer(onNode, spec, task)))
                     .anyMatch(task -> task.alive() && task.shouldRun() && task.desired() != Desired.READY);
             if (runs
                     && spec.restart().condition() == Restart.Condition.NONE
@@ -32,6 +40,11 @@ final class DrainWarnings {
             }
         }
         return warnings;
+    }
+
+    private static boolean isMovedAsServer(Responses.Tasks onNode, ServiceSpec service, Task task) {
+        return DrainedServers.appliesTo(service)
+                && DrainedServers.isServer(onNode.specs().getOrDefault(task.spec(), service), task);
     }
 
     private static boolean followsStandby(ServiceSpec spec) {

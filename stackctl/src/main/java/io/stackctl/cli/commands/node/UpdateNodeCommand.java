@@ -93,9 +93,12 @@ public final class UpdateNodeCommand implements Callable<Integer> {
         }
         try (var client = context.connect()) {
             Responses.Tasks before = tasksToDrain(client);
+            List<String> warnings = before.services().isEmpty()
+                    ? List.of()
+                    : DrainWarnings.of(before, client.managers().nodes());
             client.swarm().update(node, new SwarmClient.NodeUpdate(availability, role, labels, removeLabels, force));
             context.printLine(node);
-            DrainWarnings.of(before).forEach(warning -> context.printNotice("WARNING: " + warning));
+            warnings.forEach(warning -> context.printNotice("WARNING: " + warning));
             if (availability.equals(Optional.of(Node.Availability.DRAIN)) && !moveVolumes) {
                 new StrandedVolumes(client, node)
                         .drainWarning(!wait)

@@ -6,6 +6,8 @@ import io.stackctl.cli.ProcessRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.node.agent.ProcessCluster;
+import io.stackctl.node.docker.ContainerState;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -33,6 +35,16 @@ class DrainWaitTest {
 
     private ProcessRun run(String line) {
         return ProcessRun.of(cluster, line.split(" "));
+    }
+
+    private void becomeHealthy(String service) throws Exception {
+        Await.until(
+                service + " has started",
+                () -> run("service ps --format {{.CurrentState}} " + service)
+                        .out()
+                        .startsWith("Starting"));
+        String task = run("service ps -q --no-trunc " + service).out().strip();
+        cluster.engine().health(task, ContainerState.Health.HEALTHY, "");
     }
 
     private String node() {
@@ -97,6 +109,37 @@ class DrainWaitTest {
             assertThat(started.code()).as(started.err()).isZero();
         }
         assertThat(run("service ls --format {{.Replicas}}").out().lines()).containsOnly("1/1");
+    }
+
+    @Test
+    void aDrainWarnsOnlyAboutTheProjectServicesThatItStops(@TempDir Path project) throws Exception {
+        cluster.upgradeAgent();
+        Path file = project.resolve("compose.yml");
+        String services = """
+                x-app: &app {image: alpine, deploy: {update_config: {monitor: 1ms}}}
+                services:
+                  server: {<<: *app, healthcheck: {test: [CMD, 'true'], interval: 100ms}}
+                  refuses: {<<: *app, healthcheck: {test: [CMD, 'true'], interval: 100ms}%s}
+                  worker: {<<: *app}
+                """;
+        String arguments = "--project --resolve-image never -c " + file + " shop";
+        Files.writeString(file, services.formatted(""));
+        var deployed = run("deploy --detach " + arguments);
+        assertThat(deployed.code()).as(deployed.err()).isZero();
+        becomeHealthy("shop_server");
+        becomeHealthy("shop_refuses");
+        assertThat(run("deploy --timeout 30s " + arguments).code()).isZero();
+        assertThat(run("diff --exit-code " + arguments).code()).isZero();
+        String tasks = run("ps -q shop").out();
+
+        Files.writeString(file, services.formatted(", restart: 'no'"));
+        assertThat(run("diff " + arguments).out()).contains("restart");
+        assertThat(run("deploy --timeout 30s " + arguments).code()).isZero();
+        assertThat(run("ps -q shop").out()).isEqualTo(tasks);
+
+        assertThat(run("node update --availability drain " + node()).err())
+                .contains("stops the tasks of shop_refuses", "stops the tasks of shop_worker")
+                .doesNotContain("shop_server");
     }
 
     @Test
