@@ -125,6 +125,7 @@ public final class ProgressEvents {
         if (!relevant) {
             return;
         }
+        earlier.ifPresent(previous -> addLateWarnings(service, previous, task));
         String name = service.shortName();
         if (task.phase().failure() && earlier.map(Task::alive).orElse(true)) {
             collected.add(ProgressEvent.failedTask(
@@ -159,6 +160,17 @@ public final class ProgressEvents {
                     .ifPresent(text ->
                             collected.add(ProgressEvent.forPeople(name, label(task, after.nodes()) + "  " + text)));
         }
+    }
+
+    /** The leader warns about a lost port only when the update ends, which is after the task began to serve. */
+    private void addLateWarnings(ServiceState service, Task earlier, Task task) {
+        if (!isNew(task) || !isServing(earlier) || !isServing(task)) {
+            return;
+        }
+        task.status().warnings().stream()
+                .filter(warning -> !earlier.status().warnings().contains(warning))
+                .map(warning -> label(task, after.nodes()) + "  warning: " + TaskDescriptions.oneLine(warning))
+                .forEach(text -> collected.add(ProgressEvent.forPeople(service.shortName(), text)));
     }
 
     /** Ignores a task that is only waiting out its restart delay, because the failure has already been reported. */

@@ -136,6 +136,26 @@ class ProgressTest {
     }
 
     @Test
+    void aWarningThatAServingTaskGetsLaterIsReportedOnce() {
+        var lost = "not listening on port 9100, which the previous task served";
+        var serves =
+                status(100, StackPhase.SETTLED, service("web").task(serving(1)).build());
+        var warned = status(
+                101,
+                StackPhase.SETTLED,
+                service("web").task(serving(1).warning(lost)).build());
+
+        assertThat(ProgressEvents.between(Optional.of(serves), warned, EXPECTED))
+                .extracting(ProgressEvent::plainText)
+                .singleElement()
+                .asString()
+                .startsWith("task 1 ")
+                .endsWith("  warning: " + lost);
+        assertThat(ProgressEvents.between(Optional.of(warned), warned, EXPECTED))
+                .isEmpty();
+    }
+
+    @Test
     void whatTheEngineDroppedStandsBesideTheTask() {
         var dropped = "Your kernel does not support memory limit capabilities. Limitation discarded.";
         var status = status(
