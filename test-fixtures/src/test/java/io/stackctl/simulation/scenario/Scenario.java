@@ -1,8 +1,7 @@
 package io.stackctl.simulation.scenario;
 
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
-import io.stackctl.cluster.Task;
-import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.simulation.engine.ClockSteps;
 import io.stackctl.simulation.engine.Coverage;
@@ -133,16 +132,24 @@ final class Scenario {
         end();
     }
 
+    /** Goes by the spec, because the dependent's tasks may record another reason, or may not exist yet. */
     private boolean rolloutAwaitsMigration() {
         return world.state
                 .services()
                 .values()
                 .filter(service -> service.progress() instanceof Progress.Rolling)
+                .flatMap(service -> world.state.spec(service).dependencies().stream())
+                .flatMap(dependencies -> dependencies.on().entrySet().stream())
+                .anyMatch(dependency -> dependency.getValue() == Condition.COMPLETED && runs(dependency.getKey()));
+    }
+
+    private boolean runs(String nameInStack) {
+        return world.state
+                .services()
+                .values()
+                .filter(service -> world.state.spec(service).name().endsWith("_" + nameInStack))
                 .flatMap(service -> world.state.tasks().of(service.id()).values())
-                .filter(Task::alive)
-                .flatMap(task -> task.waitReason().stream())
-                .anyMatch(reason -> reason instanceof WaitReason.Dependency dependency
-                        && dependency.condition() == Condition.COMPLETED);
+                .anyMatch(task -> task.phase() == Phase.RUNNING);
     }
 
     /** Each slot of an unfinished rollout may hit its deadline in turn, and again during the rollback. */
