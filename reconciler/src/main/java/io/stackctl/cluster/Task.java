@@ -306,10 +306,12 @@ public record Task(
         if (!sameState) {
             return Optional.of(reporting(reported));
         }
-        // A health check's output is not progress, so it keeps the time from which deadlines count.
-        return reported.activity().failedCheck().equals(status.activity().failedCheck())
-                ? Optional.empty()
-                : Optional.of(reporting(reported.withTime(status.at())));
+        // A health check's result is not progress, so it keeps the time from which deadlines count.
+        boolean sameChecks =
+                reported.activity().failedCheck().equals(status.activity().failedCheck())
+                        && reported.activity().passedCheck()
+                                == status.activity().passedCheck();
+        return sameChecks ? Optional.empty() : Optional.of(reporting(reported.withTime(status.at())));
     }
 
     /** Returns a copy that may start only after the given predecessor has ended. */

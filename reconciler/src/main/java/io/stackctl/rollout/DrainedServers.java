@@ -28,10 +28,11 @@ public final class DrainedServers {
                 .healthcheck()
                 .filter(check -> !check.disabled() && !check.test().isEmpty())
                 .isPresent();
-        boolean healthy = hasHealthCheck
+        // Agents before format 13 do not report a passed check, and only the file's check is then known.
+        boolean healthy = (task.status().activity().passedCheck() || hasHealthCheck)
                 && task.phase() == Phase.RUNNING
                 && !task.status().unhealthy();
-        boolean listens = !task.status().activity().ports().open().isEmpty();
+        boolean listens = task.status().activity().ports().listensOnChosenPort();
         return task.alive() && !task.status().processExited() && (listens || healthy);
     }
 }

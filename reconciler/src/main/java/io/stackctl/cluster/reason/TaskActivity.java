@@ -6,8 +6,10 @@ import java.util.Optional;
  * What a task is doing within its phase. The text is the status message that users see.
  *
  * @param failedCheck a line of output from a failed health check, if the task has never been healthy; no decision depends on it
+ * @param passedCheck whether the task has ever passed a health check, which may be that of its image
  */
-public record TaskActivity(Kind kind, String text, ListeningPorts ports, Optional<String> failedCheck) {
+public record TaskActivity(
+        Kind kind, String text, ListeningPorts ports, Optional<String> failedCheck, boolean passedCheck) {
     public static final TaskActivity PROCESS_STARTED = new TaskActivity(Kind.PROCESS_STARTED, "starting");
 
     /** What the activity means for decisions. */
@@ -23,20 +25,25 @@ public record TaskActivity(Kind kind, String text, ListeningPorts ports, Optiona
     }
 
     public TaskActivity(Kind kind, String text) {
-        this(kind, text, ListeningPorts.UNKNOWN, Optional.empty());
+        this(kind, text, ListeningPorts.UNKNOWN, Optional.empty(), false);
     }
 
     public TaskActivity with(ListeningPorts observed) {
-        return new TaskActivity(kind, text, observed, failedCheck);
+        return new TaskActivity(kind, text, observed, failedCheck, passedCheck);
     }
 
     public TaskActivity withFailedCheck(Optional<String> output) {
-        return new TaskActivity(kind, text, ports, output);
+        return new TaskActivity(kind, text, ports, output, passedCheck);
     }
 
-    /** Keeps the earlier observation of the ports, unless this activity has its own. */
+    public TaskActivity withPassedCheck() {
+        return new TaskActivity(kind, text, ports, failedCheck, true);
+    }
+
+    /** Keeps an earlier passed check, and the earlier observation of the ports unless this activity has its own. */
     public TaskActivity following(TaskActivity earlier) {
-        return ports.isKnown() || !earlier.ports.isKnown() ? this : with(earlier.ports);
+        TaskActivity merged = ports.isKnown() || !earlier.ports.isKnown() ? this : with(earlier.ports);
+        return earlier.passedCheck && !passedCheck ? merged.withPassedCheck() : merged;
     }
 
     public static TaskActivity routine(String text) {

@@ -32,6 +32,8 @@ public final class StatusCodec {
                 .addAllClosedPorts(status.activity().ports().closed())
                 .addAllLoopbackPorts(status.activity().ports().loopback())
                 .addAllIncidentalPorts(status.activity().ports().incidental())
+                .addAllUdpPorts(status.activity().ports().udp())
+                .setPassedCheck(status.activity().passedCheck())
                 .setActivity(ACTIVITY.toMessage(status.activity().kind()));
         status.storedError().ifPresent(error -> TaskReasonCodec.write(error, message));
         if (status.typedWarnings().stream().anyMatch(warning -> warning.kind() != TaskWarning.Kind.UNTYPED)) {
@@ -91,7 +93,8 @@ public final class StatusCodec {
                         ACTIVITY.fromMessage(message.getActivity()),
                         message.getMessage(),
                         ports(message),
-                        Decoding.when(message.hasFailedCheck(), message.getFailedCheck())),
+                        Decoding.when(message.hasFailedCheck(), message.getFailedCheck()),
+                        message.getPassedCheck()),
                 Decoding.when(message.hasError(), message, TaskReasonCodec::readError),
                 Decoding.when(message.hasExitCode(), message.getExitCode()),
                 Decoding.when(message.hasContainer(), message.getContainer()),
@@ -107,7 +110,8 @@ public final class StatusCodec {
                 message.getOpenPortsList(),
                 message.getClosedPortsList(),
                 message.getLoopbackPortsList(),
-                message.getIncidentalPortsList());
+                message.getIncidentalPortsList(),
+                message.getUdpPortsList());
         // Most stored tasks share this instance.
         return ports.isKnown() ? ports : ListeningPorts.UNKNOWN;
     }

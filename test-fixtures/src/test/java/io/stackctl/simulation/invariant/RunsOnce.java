@@ -74,15 +74,16 @@ public final class RunsOnce implements Invariant {
                         .tasks()
                         .of(task.service())
                         .values()
-                        .filter(other -> other.alive()
-                                && (spec.container().healthcheck().isPresent()
-                                        || !other.status()
-                                                .activity()
-                                                .ports()
-                                                .open()
-                                                .isEmpty())))
+                        .filter(other -> other.alive() && listensOrIsChecked(spec, other)))
                 .flatMap(other -> other.node().flatMap(world.state.nodes()::get).stream())
                 .anyMatch(node -> node.availability() == Node.Availability.DRAIN);
+    }
+
+    private static boolean listensOrIsChecked(ServiceSpec spec, Task task) {
+        var activity = task.status().activity();
+        return spec.container().healthcheck().isPresent()
+                || activity.passedCheck()
+                || activity.ports().listensOnChosenPort();
     }
 
     private static boolean hasStandby(World world, Task task) {

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Drains the node of a project's service that is never restarted. */
 class DrainedServerTest {
     private static final Duration ENOUGH = Duration.ofMinutes(1);
+    private static final TaskActivity RUNNING = TaskActivity.routine("running");
 
     private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(7);
     private final World world = cluster.world();
@@ -59,6 +60,54 @@ class DrainedServerTest {
         drain(first);
 
         assertMoved(first);
+    }
+
+    @Test
+    void aTaskThatPassesTheCheckOfItsImageMoves() {
+        Task first = reporting(server(), RUNNING.withPassedCheck());
+
+        drain(first);
+
+        assertMoved(first);
+    }
+
+    @Test
+    void aTaskThatListensOnlyOnUdpMoves() {
+        var ports = new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125));
+        Task first = reporting(server(), RUNNING.with(ports));
+
+        drain(first);
+
+        assertMoved(first);
+    }
+
+    @Test
+    void aTaskThatListensOnlyOnLoopbackMoves() {
+        Task first = reporting(server(), onLoopback(9000));
+
+        drain(first);
+
+        assertMoved(first);
+    }
+
+    @Test
+    void anEphemeralPortDoesNotMakeAServer() {
+        Task first = reporting(server(), onLoopback(40_000));
+
+        drain(first);
+
+        assertEnded(first);
+    }
+
+    @Test
+    void anAwaitedMigrationDoesNotRunTwiceThoughItPassesTheCheckOfItsImage() {
+        Task first = reporting(
+                ProjectLifecycle.withLifecycleLabel(server(), true),
+                onLoopback(9229).withPassedCheck());
+
+        drain(first);
+
+        assertEnded(first);
     }
 
     @Test
@@ -162,8 +211,15 @@ class DrainedServerTest {
     }
 
     private Task listening(ServiceSpec spec) {
+        return reporting(spec, RUNNING.with(new ListeningPorts(List.of(80), List.of())));
+    }
+
+    private static TaskActivity onLoopback(int port) {
+        return RUNNING.with(new ListeningPorts(List.of(), List.of(), List.of(port), List.of()));
+    }
+
+    private Task reporting(ServiceSpec spec, TaskActivity activity) {
         Task task = running(spec);
-        var activity = TaskActivity.routine("running").with(new ListeningPorts(List.of(80), List.of()));
         world.leader.request(
                 new Change.PutTask(task.reporting(task.status().withPhase(Phase.RUNNING, world.now, activity))));
         world.settle(Duration.ofSeconds(1));

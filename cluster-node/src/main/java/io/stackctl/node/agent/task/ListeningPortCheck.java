@@ -138,7 +138,7 @@ public final class ListeningPortCheck {
     }
 
     private Result judge(TaskAssignment task, Set<Integer> ports, OpenPorts open, Duration waited) {
-        ListeningPorts observed = observe(ports, open);
+        ListeningPorts observed = observe(task, ports, open);
         if (observed.closed().isEmpty()) {
             return Result.passed(searchInterval(task, observed, waited), observed);
         }
@@ -156,7 +156,7 @@ public final class ListeningPortCheck {
     }
 
     /** The ports of a range, as for passive FTP, open on demand, so only the lowest published port can count as closed there. */
-    private ListeningPorts observe(Set<Integer> ports, OpenPorts found) {
+    private ListeningPorts observe(TaskAssignment task, Set<Integer> ports, OpenPorts found) {
         Set<Integer> opened = history.opened();
         List<Integer> unpublished = found.external().stream()
                 .filter(port -> !ports.contains(port))
@@ -174,7 +174,20 @@ public final class ListeningPortCheck {
                         .sorted()
                         .toList(),
                 Stream.concat(history.unsteady().stream(), unpublished.stream().filter(ListeningPorts::isEphemeral))
+                        .toList(),
+                // A client's socket, such as a resolver's, differs from a server's only by its ephemeral port.
+                found.udp().stream()
+                        .filter(port -> !ListeningPorts.isEphemeral(port)
+                                || publishedUdpPorts(task).contains(port))
+                        .sorted()
                         .toList());
+    }
+
+    private static Set<Integer> publishedUdpPorts(TaskAssignment task) {
+        return task.spec().ports().stream()
+                .filter(port -> port.protocol() == PortSpec.Protocol.UDP)
+                .map(PortSpec::target)
+                .collect(Collectors.toSet());
     }
 
     private static boolean isInRange(Set<Integer> ports, int port) {

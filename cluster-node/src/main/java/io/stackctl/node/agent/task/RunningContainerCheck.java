@@ -181,7 +181,7 @@ final class RunningContainerCheck {
                         task, routedPorts(task), () -> context.processes().openPorts(container), uptime);
         inbox.setWakeOnEveryDesiredState(!result.ports().closed().isEmpty());
         if (healthy || result.ready() || !isStarting()) {
-            markRunning(container, result.ports());
+            markRunning(container, result.ports(), healthy);
         }
         if (reportsProblem && (result.listening() || result.problem().isPresent())) {
             tracker.setError(result.problem().map(TaskError.Other::new));
@@ -193,11 +193,12 @@ final class RunningContainerCheck {
         return context.publishedPorts().targetPorts(task.key());
     }
 
-    private void markRunning(ContainerState container, ListeningPorts ports) {
+    private void markRunning(ContainerState container, ListeningPorts ports, boolean healthy) {
         Status status = isStarting() ? Statuses.running(statusWith(container), now()) : tracker.status();
-        if (isStarting() || !ports.equals(status.activity().ports())) {
-            tracker.setStatus(
-                    Statuses.withMessage(status, now(), status.activity().with(ports), status.storedError()));
+        TaskActivity observed = status.activity().with(ports);
+        TaskActivity activity = healthy ? observed.withPassedCheck() : observed;
+        if (isStarting() || !activity.equals(status.activity())) {
+            tracker.setStatus(Statuses.withMessage(status, now(), activity, status.storedError()));
         }
     }
 

@@ -55,7 +55,10 @@ public final class StatusReports {
                                 .failedCheck()
                                 .filter(_ -> Feature.FAILED_CHECKS.existsIn(
                                         state.settings().format()))
-                                .map(HealthCheckOutput::line)),
+                                .map(HealthCheckOutput::line),
+                        reported.activity().passedCheck()
+                                && Feature.DRAINED_SERVERS.existsIn(
+                                        state.settings().format())),
                 reported.storedError().map(StatusReports::truncate),
                 reported.exitCode(),
                 reported.container().filter(id -> id.length() <= Limits.CONTAINER_ID_LENGTH),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.node.FreePorts;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -20,6 +21,16 @@ class OpenPortsTest {
             var open = OpenPorts.of(SELF);
             assertThat(open.external()).contains(outside.getLocalPort()).doesNotContain(inside.getLocalPort());
             assertThat(open.loopback()).contains(inside.getLocalPort()).doesNotContain(outside.getLocalPort());
+        }
+    }
+
+    @Test
+    void aUdpSocketListensUnlessItIsConnected() throws IOException {
+        var loopback = InetAddress.ofLiteral("127.0.0.1");
+        try (var server = new DatagramSocket(0, loopback);
+                var client = new DatagramSocket(0, loopback)) {
+            client.connect(server.getLocalSocketAddress());
+            assertThat(OpenPorts.of(SELF).udp()).contains(server.getLocalPort()).doesNotContain(client.getLocalPort());
         }
     }
 

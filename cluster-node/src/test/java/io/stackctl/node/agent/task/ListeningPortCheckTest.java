@@ -189,6 +189,14 @@ class ListeningPortCheckTest {
     }
 
     @Test
+    void aUdpPortIsReportedUnlessItIsEphemeralLikeThatOfAResolver() {
+        bench.follow(nodeState(1).network("back", "10.0.0.0/24").with(task("t1").on("back", "10.0.0.2")));
+        bench.await("t1", Phase.RUNNING);
+        bench.openPorts = Optional.of(new OpenPorts(Set.of(), Set.of(), Set.of(8125, 40_000)));
+        awaitPorts(new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125)));
+    }
+
+    @Test
     void aPublishedPortThatClosesAgainIsIncidentalAlsoAfterARestartOfTheDaemon() {
         var task = publishing(Protocol.TCP).build();
         Set<Integer> routed = Set.of(9229);
