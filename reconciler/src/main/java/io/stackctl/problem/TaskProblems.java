@@ -11,11 +11,11 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
 import io.stackctl.report.TaskFailureCause;
+import io.stackctl.rollout.Evictions;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.Thresholds;
 import io.stackctl.schedule.Place;
-import io.stackctl.spec.Restart;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeReasons;
@@ -80,7 +80,8 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             add(
                     found,
                     ProblemKind.JOB_FAILED,
-                    "run " + slotName(state, failed) + " failed: " + TaskFailureCause.withoutProbeOutput(failed));
+                    "run " + slotName(state, failed) + " failed: " + TaskFailureCause.withoutProbeOutput(failed),
+                    inspection(service));
         }
     }
 
@@ -90,7 +91,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             Task task = ServiceVerdict.currentTask(place);
             Optional<String> problem = describeProblem(place, task);
             if (problem.isPresent()) {
-                add(found, ProblemKind.CRASH_LOOP, "task " + slotName(state, task) + " " + problem.get());
+                add(found, ProblemKind.CRASH_LOOP, "task " + slotName(state, task) + " " + problem.get(), remedy(task));
                 return;
             }
             if (isStillRecovering(task) || hasFailedPermanently(task)) {
@@ -108,7 +109,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             return Optional.of("was restarted " + restarts + " times in a row" + cause);
         }
         if (wasEvicted(task)) {
-            return Optional.of("was stopped on its node, and its restart policy allows no replacement");
+            return Optional.of(Evictions.EXPLANATION);
         }
         // A failed rollout is reported as a problem of its own.
         if (hasFailedPermanently(task) && Release.failure(service).isEmpty()) {
@@ -130,16 +131,16 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
         return task.phase().failure() && isLastAttempt(task);
     }
 
-    /**
-     * Whether a node drain stopped the task and nothing replaces it. That happens if the restart condition is {@code
-     * none}, which is the default in a project.
-     */
     private boolean wasEvicted(Task task) {
-        return task.phase() == Phase.SHUTDOWN
-                && task.desired() == Desired.SHUTDOWN
-                && task.slot() instanceof Slot.Replica
-                && service.progress() instanceof Progress.Settled
-                && state.spec(service).restart().condition() == Restart.Condition.NONE;
+        return Evictions.wasEvicted(service, state.spec(service), task);
+    }
+
+    /** An interrupted migration or job may not be safe to run again. */
+    private Remedy remedy(Task task) {
+        ServiceSpec spec = state.spec(service);
+        return wasEvicted(task) && SlotHealth.isLongRunning(spec)
+                ? Remedy.run("start it again with", Evictions.startArguments(spec))
+                : inspection(service);
     }
 
     /**
@@ -156,7 +157,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
         found.addUnresolved(kind, service.id().value());
     }
 
-    private void add(Problems found, ProblemKind kind, String message) {
+    private void add(Problems found, ProblemKind kind, String message, Remedy remedy) {
         found.add(new Problem(
                 kind,
                 service.id().value(),
@@ -164,7 +165,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
                 service.name(),
                 OwningStack.of(state, service),
                 message,
-                inspection(service)));
+                remedy));
     }
 
     private boolean hasRunFor(Task task, Duration time) {

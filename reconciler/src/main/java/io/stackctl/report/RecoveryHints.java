@@ -6,6 +6,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.rollout.Evictions;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import java.util.ArrayList;
@@ -65,8 +66,14 @@ public final class RecoveryHints {
                 .filter(service ->
                         service.verdict(status.nodes(), status.at()) instanceof ServiceVerdict.Blocked(var task)
                                 && !task.alive())
-                .map(service -> new NextStep("Start it again with", "stackctl restart " + service.name()))
+                .map(service -> new NextStep("Start it again with", "stackctl " + startArguments(service, status)))
                 .toList();
+    }
+
+    private static String startArguments(ServiceState service, StackStatus status) {
+        return service.evictedTask(status.nodes(), status.at()).isPresent()
+                ? Evictions.startArguments(service.spec())
+                : "restart " + service.name();
     }
 
     /** Whether the service has an unfinished update that can be rolled back. */

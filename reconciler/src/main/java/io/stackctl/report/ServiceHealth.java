@@ -7,6 +7,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.rollout.Evictions;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
@@ -230,8 +231,15 @@ public record ServiceHealth(
                             .withSince(task.status().at()))
                     .or(() -> placementProblem(level))
                     .or(() -> stopProblem(level))
+                    .or(() -> evictionProblem(level))
                     .or(() -> failureProblem(level))
                     .or(() -> healthCheckProblem(level));
+        }
+
+        private Optional<ServiceHealth> evictionProblem(Level level) {
+            return service.evictedTask(nodes, now)
+                    .map(task -> withoutTask(level, State.STOPPED, label(task) + " " + Evictions.EXPLANATION)
+                            .withSince(task.status().at()));
         }
 
         private Level outageLevel() {

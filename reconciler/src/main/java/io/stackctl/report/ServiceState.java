@@ -4,6 +4,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.Evictions;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
@@ -63,6 +64,14 @@ public record ServiceState(
 
     public ServiceVerdict verdict(List<Node> nodes, Instant now) {
         return ServiceVerdict.of(service, spec, tasks, nodes, now);
+    }
+
+    /** The task that blocks the service because it had to leave its node, if nothing worse is wrong. */
+    public Optional<Task> evictedTask(List<Node> nodes, Instant now) {
+        return verdict(nodes, now) instanceof ServiceVerdict.Blocked(var task)
+                        && Evictions.wasEvicted(service, spec, task)
+                ? Optional.of(task)
+                : Optional.empty();
     }
 
     public String name() {

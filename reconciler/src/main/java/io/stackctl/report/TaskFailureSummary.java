@@ -4,6 +4,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.rollout.Evictions;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,6 +33,9 @@ final class TaskFailureSummary {
     }
 
     private static String event(Task task, ServiceState service, String place, StackStatus status) {
+        if (Evictions.wasEvicted(service.service(), service.spec(), task)) {
+            return Evictions.EXPLANATION;
+        }
         TaskError error = task.status().typedError().orElse(null);
         if (error instanceof TaskError.Unhealthy || error instanceof TaskError.StoppedUnhealthy) {
             return "failed its health check" + place;

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.rollout.DrainedServers;
+import io.stackctl.rollout.Evictions;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -52,9 +53,9 @@ final class DrainWarnings {
     }
 
     private static String remedy(ServiceSpec spec) {
+        String command = "`stackctl " + Evictions.startArguments(spec) + "`";
         return ProjectLifecycle.applies(spec)
-                ? "Once they have stopped, run `stackctl start " + spec.name()
-                        + "`. With `restart: unless-stopped`, they move by themselves"
-                : "Run `stackctl service update --force " + spec.name() + "` to start them again";
+                ? "Once they have stopped, run " + command + ". With `restart: unless-stopped`, they move by themselves"
+                : "Run " + command + " to start them again";
     }
 }

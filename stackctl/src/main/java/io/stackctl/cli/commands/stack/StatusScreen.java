@@ -66,13 +66,24 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
         for (Problem problem : report.problems()) {
             boolean omitted = problem.message().isEmpty() || repeatsCause(problem, release);
             String message = omitted ? "" : ": " + problem.message();
-            text.append('\n').append(line("", problem.kind().label() + " " + problem.subject() + message));
+            text.append('\n').append(line("", heading(problem) + " " + problem.subject() + message));
             if (!problem.remedy().text().isEmpty()) {
                 text.append(line("  fix: ", problem.remedy().text()));
             }
         }
         return text.append(ending(release.with(HeldUpdates.notes(report.services()), nextSteps(release))))
                 .toString();
+    }
+
+    /** Webhooks and scripts know an evicted task by the kind {@code crash-loop}, although nothing has crashed. */
+    private String heading(Problem problem) {
+        boolean evicted = problem.kind() == ProblemKind.CRASH_LOOP
+                && report.services().stream()
+                        .filter(service -> service.name().equals(problem.subject()))
+                        .anyMatch(service -> service.evictedTask(
+                                        report.status().nodes(), report.status().at())
+                                .isPresent());
+        return evicted ? "not-replaced" : problem.kind().label();
     }
 
     /** When all is well, the table already says what serves. */

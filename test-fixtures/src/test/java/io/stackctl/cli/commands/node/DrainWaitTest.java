@@ -143,6 +143,48 @@ class DrainWaitTest {
     }
 
     @Test
+    void aTaskThatPassesTheCheckOfItsImageIsAServer(@TempDir Path project) throws Exception {
+        deployProject(project);
+        String task = run("service ps -q --no-trunc shop_app").out().strip();
+        cluster.engine().health(task, ContainerState.Health.HEALTHY, "");
+        Await.until(
+                "the check is recorded",
+                () -> cluster.state()
+                        .tasks()
+                        .values()
+                        .anyMatch(found -> found.status().activity().passedCheck()));
+
+        assertThat(run("node update --availability drain " + node()).err()).doesNotContain("stops the tasks");
+    }
+
+    @Test
+    void statusExplainsATaskThatADrainStoppedAndRepeatsTheAdviceOfTheDrain(@TempDir Path project) throws Exception {
+        deployProject(project);
+        assertThat(run("node update --availability drain " + node()).err()).contains("stackctl start shop_app");
+        Await.until("the problem is listed", () -> run("status shop").out().contains("fix: "));
+
+        var status = run("status shop");
+        assertThat(status.code()).isEqualTo(4);
+        assertThat(status.out())
+                .contains("drain", "stackctl start shop_app")
+                .doesNotContain("crash-loop", "x-progress-deadline", "stackctl restart", "cannot start");
+        assertThat(run("status --format json shop").out()).contains("\"crash-loop\"", "\"blocked\"");
+
+        run("node update --availability active " + node());
+        assertThat(run("start shop_app").code()).isZero();
+        assertThat(run("status shop").out()).contains("shop: converged");
+    }
+
+    private void deployProject(Path project) throws Exception {
+        cluster.upgradeAgent();
+        Path file = Files.writeString(
+                project.resolve("compose.yml"),
+                "services: {app: {image: alpine, deploy: {update_config: {monitor: 1ms}}}}");
+        var deployed = run("deploy --timeout 30s --project --resolve-image never -c " + file + " shop");
+        assertThat(deployed.code()).as(deployed.err()).isZero();
+    }
+
+    @Test
     void onlyADrainIsWaitedFor() {
         var paused = run("node update --availability pause --wait self");
         assertThat(paused.code()).isEqualTo(1);
