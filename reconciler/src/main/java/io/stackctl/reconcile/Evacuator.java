@@ -13,6 +13,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.rollout.DrainedServers;
 import io.stackctl.rollout.RestartRules;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.AnonymousVolumes;
@@ -143,6 +144,7 @@ final class Evacuator implements Stage {
         Task next = place.occupants().getLast();
         if (place.occupants().stream().allMatch(Task::alive)
                 && RestartRules.canReschedule(draft.spec(service).restart(), next)
+                && SlotHealth.isLongRunning(draft.spec(service))
                 && LostSlots.canWaitForNode(draft, service, place)) {
             draft.put(TaskShutdown.begin(draft, next, Desired.REMOVE));
         }

@@ -1,13 +1,16 @@
 package io.stackctl.reconcile;
 
-import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
-import java.time.Instant;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,11 +20,10 @@ final class LostSlots {
 
     /**
      * Whether this is a global service's slot on a lost node, and the service has a slot elsewhere. Without one, skipping
-     * it would complete a rollout that has shown nothing. A job is never skipped, because its work would be missing.
+     * it would complete a rollout that has shown nothing.
      */
     static boolean canWaitForNode(TickDraft draft, Service service, Place place) {
         return isBoundToLostNode(draft, place)
-                && SlotHealth.isLongRunning(draft.spec(service))
                 && reachableSlots(draft, service).findAny().isPresent();
     }
 
@@ -39,21 +41,48 @@ final class LostSlots {
                 && place.tasks().stream().anyMatch(task -> task.alive() && draft.isLost(task.node()));
     }
 
+    /** Whether a long-running task serves, or a task that runs to completion has ended. */
+    static boolean hasDoneItsPart(TickDraft draft, Service service, Task task) {
+        return SlotHealth.isLongRunning(draft.spec(service))
+                ? SlotRolloutStates.serves(draft, service, task)
+                : !task.alive();
+    }
+
     /**
-     * The earliest end of the progress deadline, so that the time for which a node was lost does not count. The state has only
-     * the time of a node's last change, which is never before its return. Restarts get no more time.
+     * Whether a rollout's task stays on a lost node. It may be running there, so its deadline must not cause a rollback.
+     * A pre-deploy command and {@code stackctl run} keep their deadlines, because a client waits for them and nothing is
+     * rolled back.
      */
-    static Optional<Instant> deadlineAfterReturn(TickDraft draft, Service service, Task task) {
-        if (!(task.slot() instanceof Slot.OnNode(var id)) || SlotHealth.restarts(task) > 0) {
-            return Optional.empty();
+    static boolean awaitsNode(TickDraft draft, Service service, Task task) {
+        if (!(service.progress() instanceof Progress.Rolling) || !draft.isLost(task.node())) {
+            return false;
         }
-        return draft.state()
-                .nodes()
-                .get(id)
-                .filter(node -> node.status().state() == Node.State.READY)
-                .map(Node::updatedAt)
-                .filter(task.createdAt()::isBefore)
-                .map(changed -> changed.plus(draft.spec(service).pace().progressDeadline()));
+        ServiceSpec spec = draft.spec(service);
+        boolean cannotMove = task.slot() instanceof Slot.OnNode || !RestartRules.canReschedule(spec.restart(), task);
+        return cannotMove
+                && task.alive()
+                && task.occupiesSlot()
+                && !OutdatedTasks.isOutdated(draft, service, task)
+                && !service.preDeploy()
+                && RunOnce.source(spec).isEmpty();
+    }
+
+    /**
+     * Records on the task that it waits for its node, and restarts its progress deadline when the node is back. Returns
+     * whether the task waited or still waits.
+     */
+    static boolean recordWait(TickDraft draft, Service service, Task task) {
+        if (awaitsNode(draft, service, task)) {
+            draft.putWaitReason(task, new WaitReason.NodeDown());
+            return true;
+        }
+        if (!task.waitsFor(WaitReason.NodeDown.class)) {
+            return false;
+        }
+        Task released = task.waitingFor(Optional.empty());
+        boolean wasDue = task.alive() && task.notBefore().isBefore(draft.now());
+        draft.put(wasDue ? released.dueFrom(draft.now()) : released);
+        return true;
     }
 
     private static Stream<Place> reachableSlots(TickDraft draft, Service service) {

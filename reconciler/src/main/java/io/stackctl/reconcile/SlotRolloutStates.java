@@ -128,7 +128,8 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             boolean hasOutdatedTask) {
         boolean created = RolloutMonitor.createdByRollout(draft, service, rolling, task);
         boolean serves = serves(draft, service, task);
-        if (!serves && (waitsForNodeSync(draft, service, place) || LostSlots.isSkipped(draft, service, place))) {
+        if ((!serves && waitsForNodeSync(draft, service, place))
+                || (!LostSlots.hasDoneItsPart(draft, service, task) && LostSlots.isSkipped(draft, service, place))) {
             return new SlotRolloutState(
                     SlotAvailability.outdated(place), SlotRolloutState.Stage.LEFT_OUT, Optional.empty());
         }
@@ -262,8 +263,6 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 draft.spec(service), rolling, task, ProjectRollout.deadline(draft, service, rolling));
         return !(task.serving() instanceof Serving.In)
                 && (nextTooLate || hasPassed(draft, service, limit))
-                && LostSlots.deadlineAfterReturn(draft, service, task).stream()
-                        .allMatch(time -> hasPassed(draft, service, time))
                 && !new StartWaits(draft, service).suspendsDeadline(place, task);
     }
 

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides which {@link SlotWait}s do not count against a task's progress deadline. Each has a limit of its own, so a rollout
- * still ends. {@link Starter} and {@link Placer} restart the deadline when the wait is over.
+ * Decides which {@link SlotWait}s do not count against a task's progress deadline. Each has a limit of its own, except that
+ * a lost node must return or be removed. {@link Starter} and {@link Placer} restart the deadline when the wait is over.
  */
 final class StartWaits {
     private final TickDraft draft;
@@ -32,7 +32,9 @@ final class StartWaits {
     boolean suspendsDeadline(Place place, Task task) {
         // A task can wait for a dependency without having recorded that, for example while it has no node.
         return SlotWait.of(place, task).stream().anyMatch(wait -> suspends(wait, place, task))
-                || suspends(new SlotWait.Dependency(), place, task);
+                || suspends(new SlotWait.Dependency(), place, task)
+                // The loss of a node is recorded only later in the tick.
+                || LostSlots.awaitsNode(draft, service, task);
     }
 
     private boolean suspends(SlotWait wait, Place place, Task task) {
@@ -43,7 +45,7 @@ final class StartWaits {
                     case PAUSE -> false;
                 };
             case SlotWait.OldTask _ -> waitsForOldTask(place, task);
-            case SlotWait.LeaseExpiry _, SlotWait.Transfer _ -> true;
+            case SlotWait.LeaseExpiry _, SlotWait.Transfer _, SlotWait.LostNode _ -> true;
             case SlotWait.StorageWriter _ -> waitsForStoppingWriter(task);
             case SlotWait.Restore restore -> !restore.isStalled(draft.state());
             case SlotWait.NamespaceOwner _ -> NamespaceJoins.ownerMayBecomeJoinable(draft, task);

@@ -30,6 +30,9 @@ final class Starter implements Stage {
             }
             for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
+                    if (LostSlots.recordWait(draft, service, task)) {
+                        continue;
+                    }
                     if (task.desired() == Desired.READY && task.occupiesSlot() && task.alive()) {
                         if (draft.spec(service).dependencies().isPresent()) {
                             // Examine this service in every tick: whether the task must still wait, and whether the

@@ -93,7 +93,8 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
             case SlotWait.NamespaceOwner(var owner) -> isLimitedByRolloutOf(owner, service);
             // The other slots or services use this time, so their own waits decide.
             case SlotWait.Turn _, SlotWait.Dependency _ -> false;
-            case SlotWait.Obstacle _ -> false;
+            // These have no time limit of their own.
+            case SlotWait.Obstacle _, SlotWait.LostNode _ -> false;
         };
     }
 
@@ -135,8 +136,12 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                         && place.newest().occupiesSlot()
                         && place.newest().version().equals(service.service().version()))
                 .toList();
+        // The rollout skips a global task on a lost node if it has a task elsewhere.
+        boolean skipsLostNodes =
+                service.spec().mode().onEachNode() && !updated.stream().allMatch(RolloutWaits::isOnLostNode);
         Optional<Place> starting = updated.stream()
-                .filter(place -> !(place.newest().serving() instanceof Serving.In))
+                .filter(place ->
+                        isOnLostNode(place) ? !skipsLostNodes : !(place.newest().serving() instanceof Serving.In))
                 .findFirst();
         if (starting.isPresent()) {
             return Optional.of(startWait(service, rolling, starting.get()));
@@ -148,8 +153,17 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                         .map(end -> "the delay before the next replica ends in " + until(end)));
     }
 
+    private static boolean isOnLostNode(Place place) {
+        return SlotWait.of(place, place.newest()).contains(new SlotWait.LostNode());
+    }
+
     private String startWait(ServiceState service, Progress.Rolling rolling, Place place) {
         Task task = place.newest();
+        if (isOnLostNode(place)) {
+            return label(task) + " waits for node "
+                    + TaskDescriptions.hostname(task.node().orElseThrow(), status.nodes())
+                    + ", which is down, until it returns or is removed";
+        }
         Optional<String> portWait = portWait(service, task);
         if (portWait.isPresent()) {
             return portWait.get();

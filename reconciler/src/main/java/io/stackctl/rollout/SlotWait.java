@@ -40,6 +40,9 @@ public sealed interface SlotWait {
     /** An older task may still run on a lost node, until its lease expires. */
     record LeaseExpiry() implements SlotWait {}
 
+    /** The task's own node is down. The wait ends when the node returns or is removed. */
+    record LostNode() implements SlotWait {}
+
     /** A task of another service still writes the storage. */
     record StorageWriter() implements SlotWait {}
 
@@ -120,6 +123,7 @@ public sealed interface SlotWait {
     private static SlotWait recordedAs(WaitReason reason) {
         return switch (reason) {
             case WaitReason.LeaseHolder holder -> holder.unstoppable() ? new Obstacle() : new LeaseExpiry();
+            case WaitReason.NodeDown _ -> new LostNode();
             case WaitReason.Storage _ -> new StorageWriter();
             case WaitReason.Volume volume -> volume.inProgress() ? new Transfer() : new Obstacle();
             case WaitReason.Restore restore -> new Restore(restore.volume());

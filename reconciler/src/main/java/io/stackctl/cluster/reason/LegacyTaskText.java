@@ -40,6 +40,9 @@ final class LegacyTaskText {
         if (text.equals("waiting for the restart delay")) {
             return new WaitReason.RestartDelay();
         }
+        if (text.equals("waiting for its node to return")) {
+            return new WaitReason.NodeDown();
+        }
         Matcher restore = RESTORE.matcher(text);
         if (restore.matches()) {
             return new WaitReason.Restore(restore.group(2), restore.group(1));

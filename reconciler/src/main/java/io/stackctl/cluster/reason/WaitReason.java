@@ -37,6 +37,9 @@ public sealed interface WaitReason {
     /** An older task of the slot may still run on a lost node. If it is unstoppable, its lease never expires. */
     record LeaseHolder(String taskId, String nodeId, boolean unstoppable) implements WaitReason {}
 
+    /** The task's node went down during a rollout, and the task cannot move to another. */
+    record NodeDown() implements WaitReason {}
+
     /** Only the text is known, because it comes from an earlier format, daemon or constructor. */
     record Untyped(String sentence) implements WaitReason {}
 
@@ -59,6 +62,7 @@ public sealed interface WaitReason {
             case NamespaceOwner(var service) ->
                 "waiting to join the namespaces of " + service + ", which needs one running task on this node";
             case LeaseHolder holder -> describe(holder);
+            case NodeDown _ -> "waiting for its node to return";
             case Untyped(var sentence) -> sentence;
         };
     }

@@ -16,6 +16,7 @@ class LegacyTaskTextTest {
         check("waiting for its data: volume a is on node n", new WaitReason.Volume("volume a is on node n"));
         String restoring = "volume a is being restored from a backup, but the disk is full";
         check("waiting for its data: " + restoring, new WaitReason.Restore("a", restoring));
+        check("waiting for its node to return", new WaitReason.NodeDown());
         check("depends_on db: service_started", new WaitReason.Dependency("db", Condition.STARTED));
         check("depends_on db: service_healthy", new WaitReason.Dependency("db", Condition.HEALTHY));
         check("depends_on db: service_completed_successfully", new WaitReason.Dependency("db", Condition.COMPLETED));

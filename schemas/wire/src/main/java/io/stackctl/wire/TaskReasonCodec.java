@@ -35,6 +35,7 @@ final class TaskReasonCodec {
                         .setStorage(storage)
                         .setWriter(writer));
             case WaitReason.NamespaceOwner(var service) -> message.setNamespaceOwner(service);
+            case WaitReason.NodeDown _ -> message.setNodeDown(true);
             case WaitReason.LeaseHolder(var holder, var node, boolean unstoppable) ->
                 message.setLeaseHolder(WaitReasonMessage.LeaseHolder.newBuilder()
                         .setTask(holder)
@@ -63,6 +64,7 @@ final class TaskReasonCodec {
                 new WaitReason.Storage(
                         message.getStorage().getStorage(), message.getStorage().getWriter());
             case NAMESPACE_OWNER -> new WaitReason.NamespaceOwner(message.getNamespaceOwner());
+            case NODE_DOWN -> new WaitReason.NodeDown();
             case LEASE_HOLDER ->
                 new WaitReason.LeaseHolder(
                         message.getLeaseHolder().getTask(),

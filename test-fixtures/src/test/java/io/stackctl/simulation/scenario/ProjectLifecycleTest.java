@@ -145,6 +145,29 @@ class ProjectLifecycleTest {
     }
 
     @Test
+    void theDependentsOutwaitTheLossOfTheMigrationsNode() {
+        String migrate = MIGRATE + " no-restart";
+        up(migrate.formatted("good:1"), WEB.formatted("good:1"));
+        world.agents.values().forEach(agent -> agent.engine.pullsStallUntil = world.now.plusSeconds(20));
+        begin(true, migrate.formatted("good:2"), WEB.formatted("good:2"));
+        steps.accepted(new OperatorCommand.Wait(2_000));
+        Task migration = tasks("migrate").getLast();
+        int node = List.copyOf(world.agents.keySet()).indexOf(migration.node().orElseThrow());
+
+        steps.accepted(new OperatorCommand.NodeDown(node, 1_800));
+        steps.accepted(new OperatorCommand.Wait(1_500_000));
+        assertThat(tasks("migrate").getLast().waiting()).contains("waiting for its node to return");
+        assertThat(steps.scenario.operator.verdict("a"))
+                .as("the deploy has no verdict yet")
+                .isEmpty();
+        steps.accepted(new OperatorCommand.Wait(300_000));
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
+        assertThat(tasks("migrate").getLast().id()).isEqualTo(migration.id());
+        assertThat(tasks("migrate")).extracting(Task::phase).containsExactly(Phase.COMPLETE, Phase.COMPLETE);
+    }
+
+    @Test
     void aRollbackIsNotHeldBackByTheOldMigration() {
         up(MIGRATE.formatted("good:1"), WEB.formatted("good:1"));
         up(MIGRATE.formatted("good:2"), WEB.formatted("good:2"));
