@@ -13,6 +13,8 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
 import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.rollout.FormerAddresses;
+import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,7 +120,7 @@ public final class ReleaseUndo {
         if (counterpart.isEmpty()) {
             boolean modeChanged = release.services()
                     .anyMatch(live -> live.name().equals(state.spec(key).name()));
-            if (modeChanged || release.displaced(key)) {
+            if (modeChanged || release.displaced(key) || lostAddressToRelease(key)) {
                 planner.recreate(key, rollbackCause);
             }
             return;
@@ -146,6 +148,25 @@ public final class ReleaseUndo {
             planner.draft.changes.add(new Change.PutSpec(copy, state.spec(key)));
             planner.draft.services.put(name, copy);
         }
+    }
+
+    /** A service is also pruned early if another one takes its fixed address or its virtual IP as {@code ipv4_address}. */
+    private boolean lostAddressToRelease(SpecKey key) {
+        return release.services()
+                .flatMap(live -> state.spec(live).networks().stream())
+                .filter(wanted -> wanted.address().isPresent())
+                .anyMatch(wanted -> hadAddress(key, wanted));
+    }
+
+    private boolean hadAddress(SpecKey key, NetworkAttachment wanted) {
+        boolean asFixedAddress = state.spec(key).networks().stream()
+                .anyMatch(own ->
+                        own.network().equals(wanted.network()) && own.address().equals(wanted.address()));
+        return asFixedAddress
+                || Owners.networks(state)
+                        .filter(network -> network.name().equals(wanted.network()))
+                        .flatMap(network -> FormerAddresses.addressOf(state, key.service(), network).stream())
+                        .anyMatch(former -> wanted.address().equals(Optional.of(former.address())));
     }
 
     /** Whether the service has a pause or canary that the undo must end, even if it has the right spec already. */

@@ -218,8 +218,13 @@ final class RevisionPlanner {
                                 .map(name -> "volume " + name
                                         + " keeps its current driver and options, because its data is in that storage"))
                 .toList();
+        // Nobody waits for the warnings of an automatic rollback, which is planned during a tick.
+        boolean automatic = context.origin() instanceof RevisionOrigin.AutomaticRollback;
+        List<String> newAddresses = automatic ? VirtualIpWarnings.notRestored(draft) : List.of();
         String message = Stream.concat(
-                        Stream.of(context.message() + note), unrestored.stream().limit(MAX_LISTED_UNRESTORED))
+                        Stream.of(context.message() + note),
+                        Stream.concat(unrestored.stream(), newAddresses.stream())
+                                .limit(MAX_LISTED_UNRESTORED))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
         var revision = new StackRevision(
@@ -241,8 +246,7 @@ final class RevisionPlanner {
                 context.origin());
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
         var warnings = new ArrayList<>(RollbackWarnings.of(draft, stack, target));
-        // Nobody waits for the warnings of an automatic rollback, which is planned during a tick.
-        if (!(context.origin() instanceof RevisionOrigin.AutomaticRollback)) {
+        if (!automatic) {
             warnings.addAll(ChangeWarnings.of(draft, state.with(draft.changes), requestedSpecs));
         }
         warnings.addAll(unrestored);

@@ -1,9 +1,13 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.TaskAddress;
+import io.stackctl.rollout.FormerAddresses;
 import io.stackctl.rollout.VirtualIps;
 import io.stackctl.spec.EndpointMode;
+import io.stackctl.spec.Ipv4Address;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,7 +32,7 @@ final class VirtualIpWarnings {
                 && service.before().filter(live -> !live.addresses().isEmpty()).isPresent();
     }
 
-    /** For a rollback: the services that were removed, or whose reserved address was needed for something else. */
+    /** For a rollback: the services whose reserved address was needed for something else. */
     static List<String> notRestored(PlanDraft draft) {
         return draft.planned.stream()
                 .filter(service -> service.changesVersion() && service.spec().endpointMode() == EndpointMode.VIP)
@@ -49,6 +53,22 @@ final class VirtualIpWarnings {
                 .filter(network -> service.before()
                         .map(Service::addresses)
                         .filter(addresses -> addresses.containsKey(network.id()))
+                        .isEmpty())
+                .filter(network -> FormerAddresses.find(draft.state(), service.after(), network)
+                        .filter(former ->
+                                former.holder().isPresent() || isFree(draft.state(), network, former.address()))
                         .isEmpty());
+    }
+
+    private static boolean isFree(ClusterState state, Network network, Ipv4Address address) {
+        var ofTask = new TaskAddress(network.id(), address);
+        return network.subnet().filter(subnet -> subnet.contains(address)).isPresent()
+                && !network.gateways().containsValue(address)
+                && state.services()
+                        .values()
+                        .noneMatch(service -> address.equals(service.addresses().get(network.id())))
+                && state.tasks()
+                        .values()
+                        .noneMatch(task -> task.alive() && task.addresses().contains(ofTask));
     }
 }

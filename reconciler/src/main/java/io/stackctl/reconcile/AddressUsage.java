@@ -150,6 +150,15 @@ final class AddressUsage {
                 .orElse(false);
     }
 
+    /** Whether a virtual IP may have the address. A network that was created again may have another subnet or gateway. */
+    boolean suitsVirtualIp(Network network, Ipv4Address address) {
+        return offset(network, address)
+                        .filter(offset -> offset > 0 && offset < subnet(network).size() - 1)
+                        .isPresent()
+                && !address.equals(reservedGateway(network))
+                && !addressesOn(network, fixedInCurrentSpecs).contains(address);
+    }
+
     int count(Network network) {
         return usedOffsets(network).cardinality();
     }

@@ -4,8 +4,10 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.FormerAddresses;
 import io.stackctl.schedule.Place;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Deletes ended tasks beyond the history limit, then unreferenced objects. */
@@ -38,7 +40,9 @@ final class Reaper implements Stage {
     }
 
     private static void remove(TickDraft draft, Service service) {
-        draft.put(new Change.RemoveService(service.id()));
+        var changes = new ArrayList<Change>(List.of(new Change.RemoveService(service.id())));
+        FormerAddresses.record(draft.state(), service).ifPresent(changes::add);
+        draft.put(changes);
     }
 
     /** Always keeps a slot's newest task, because it marks a slot whose restarts are exhausted. */

@@ -7,10 +7,12 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.Task;
 import io.stackctl.port.TargetPorts;
+import io.stackctl.rollout.FormerAddresses;
 import io.stackctl.spec.Ipv4Address;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,10 +43,19 @@ final class UnreferencedObjects {
         }
         var revisions = inRevisions(draft);
         for (var key : unused) {
-            if (!revisions.contains(key)) {
+            if (!isRetained(revisions, key)) {
                 draft.put(new Change.RemoveSpec(key));
             }
         }
+    }
+
+    private static boolean isRetained(SortedSet<SpecKey> inRevisions, SpecKey key) {
+        if (!key.equals(FormerAddresses.recordKey(key.service()))) {
+            return inRevisions.contains(key);
+        }
+        return !inRevisions
+                .subSet(new SpecKey(key.service(), SpecVersion.FIRST), key)
+                .isEmpty();
     }
 
     private static SortedSet<SpecKey> inUse(TickDraft draft, ServiceId id) {

@@ -3,7 +3,11 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Service;
+import io.stackctl.rollout.FormerAddresses;
 import io.stackctl.spec.EndpointMode;
+import io.stackctl.spec.Ipv4Address;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -56,19 +60,44 @@ final class VirtualIpAllocator {
         if (network.vxlan().isEmpty()) {
             return false;
         }
+        var former = FormerAddresses.find(draft.state(), service, network)
+                .filter(found -> isAvailable(draft, network, found));
+        if (former.isPresent()) {
+            var changes = new ArrayList<Change>();
+            former.get()
+                    .holder()
+                    .ifPresent(old -> changes.add(new Change.PutService(old.withoutAddress(network.id()))));
+            assign(draft, service, network, former.get().address(), changes);
+            return true;
+        }
         var free = ReservedAddresses.reclaimFor(
                 draft, network, () -> draft.addresses().next(network));
-        if (free.isEmpty()) {
-            return false;
-        }
+        free.ifPresent(address -> assign(
+                draft,
+                service,
+                network,
+                address,
+                List.of(new Change.PutNetwork(network.with(network.gateways(), free)))));
+        return free.isPresent();
+    }
+
+    /** A service that is being removed hands its address over at once, since its successor has its name already. */
+    private static boolean isAvailable(TickDraft draft, Network network, FormerAddresses.Former former) {
+        return draft.addresses().suitsVirtualIp(network, former.address())
+                && former.holder()
+                        .map(Service::removing)
+                        .orElseGet(() -> draft.addresses().isFree(network, former.address()));
+    }
+
+    private static void assign(
+            TickDraft draft, Service service, Network network, Ipv4Address address, List<Change> accompanying) {
         var current = draft.state().services().get(service.id()).orElseThrow();
         var addresses = new TreeMap<>(current.addresses());
-        addresses.put(network.id(), free.get());
-        if (draft.put(
-                new Change.PutService(current.withAddresses(addresses)),
-                new Change.PutNetwork(network.with(network.gateways(), free)))) {
-            draft.addresses().markUsed(network, free.get());
+        addresses.put(network.id(), address);
+        var changes = new ArrayList<Change>(List.of(new Change.PutService(current.withAddresses(addresses))));
+        changes.addAll(accompanying);
+        if (draft.put(changes)) {
+            draft.addresses().markUsed(network, address);
         }
-        return true;
     }
 }

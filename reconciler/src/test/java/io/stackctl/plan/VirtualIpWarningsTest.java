@@ -48,9 +48,11 @@ class VirtualIpWarningsTest {
     }
 
     @Test
-    void aRollbackWarnsAboutAServiceThatItCreatesAgain() {
+    void aRollbackWarnsAboutAServiceThatItCreatesAgainOnlyIfItsAddressIsLost() {
         deploy(PROXY);
         cluster.change(new Change.PutService(web().markedForRemoval(Deploys.NOW)));
+        assertThat(rollbackWarnings()).noneMatch(warning -> warning.contains(NEW_ADDRESS));
+        cluster.change(new Change.PutService(web().withoutAddress(network().id())));
         assertThat(rollbackWarnings()).anyMatch(warning -> warning.contains(NEW_ADDRESS));
     }
 
