@@ -295,7 +295,8 @@ final class RolloutStep {
                         draft.state(),
                         service,
                         rolling,
-                        slots.all().stream().map(SlotRolloutState::place).toList())
+                        slots.all().stream().map(SlotRolloutState::place).toList(),
+                        targets.warning())
                 .forEach(draft::put);
         draft.put(List.of(new Change.PutService(service.with(outcome))));
     }

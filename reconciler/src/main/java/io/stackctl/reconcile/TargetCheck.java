@@ -1,17 +1,14 @@
 package io.stackctl.reconcile;
 
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
-import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.port.TargetChange;
 import io.stackctl.rollout.NetworkSidecars;
 import io.stackctl.rollout.PortReadiness;
-import io.stackctl.rollout.Thresholds;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Collections;
+import io.stackctl.rollout.TargetWait;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,84 +16,43 @@ import java.util.Optional;
  * Whether the tasks that a rollout keeps listen on the new targets of its published ports.
  *
  * @param waiting whether a task has yet to report that it does
+ * @param warning a target of the namespace's owner that a sidecar's rollout has left closed
  */
-record TargetCheck(boolean waiting, Optional<RolloutCause> failure) {
-    private static final TargetCheck PASSED = new TargetCheck(false, Optional.empty());
-
-    /** Shorter than the five seconds after which Docker's CLI takes unchanged tasks for a success. */
-    private static final Duration CLOSED_GRACE = Duration.ofSeconds(2);
-
-    /** Agents before version 1.4 do not look at a running task's ports again, so their silence cannot fail an edit. */
-    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(10);
-
+record TargetCheck(boolean waiting, Optional<RolloutCause> failure, Optional<TargetChange> warning) {
     static TargetCheck of(TickDraft draft, Service service, Progress.Rolling rolling) {
-        List<TargetChange> changes = service.previous()
-                .flatMap(version -> draft.state().specs().get(new SpecKey(service.id(), version)))
-                .map(previous -> TargetChange.between(previous, draft.spec(service)))
-                .orElse(List.of());
-        if (changes.isEmpty()) {
-            return PASSED;
+        ClusterState state = draft.state();
+        TargetWait.Member own = member(state, service);
+        if (!own.mayWait()) {
+            return new TargetCheck(false, Optional.empty(), Optional.empty());
         }
-        Instant editedAt = Collections.max(List.of(rolling.startedAt(), service.updatedAt()));
-        List<Service> sidecars = NetworkSidecars.of(draft.state(), service).stream()
-                .filter(sidecar -> isReplacedSince(draft, sidecar, editedAt))
-                .toList();
-        if (sidecars.stream().anyMatch(sidecar -> NetworkSidecars.awaitsOwner(draft.state(), sidecar, service))) {
-            return PASSED;
-        }
-        boolean rollingBack = PortReadiness.isRollingBack(draft.state(), service);
-        Duration sidecarWait = rollingBack
-                ? Thresholds.LISTEN_WAIT
-                : draft.spec(service).pace().progressDeadline();
+        List<TargetWait> waits = TargetWait.of(
+                own,
+                rolling,
+                task -> Replacement.isServing(draft, task) && !OutdatedTasks.isOutdated(draft, service, task),
+                NetworkSidecars.partners(state, service).stream()
+                        .map(partner -> member(state, partner))
+                        .toList(),
+                PortReadiness.isRollingBack(state, service));
         boolean waiting = false;
-        for (Task task : keptTasks(draft, service)) {
-            for (TargetChange change : changes) {
-                if (!change.mayCutOff(task)) {
-                    continue;
-                }
-                if (!task.status().activity().ports().closed().contains(change.to())) {
-                    waiting |= !SlotRolloutStates.hasPassed(draft, service, editedAt.plus(REPORT_TIMEOUT));
-                    continue;
-                }
-                Instant deadline = sidecars.isEmpty() ? listenDeadline(task, editedAt) : editedAt.plus(sidecarWait);
-                if (!SlotRolloutStates.hasPassed(draft, service, deadline)) {
-                    waiting = true;
-                } else if (!rollingBack) {
-                    return new TargetCheck(false, Optional.of(cause(change)));
-                }
+        Optional<TargetChange> warning = Optional.empty();
+        for (TargetWait wait : waits) {
+            if (!SlotRolloutStates.hasPassed(draft, service, wait.end())) {
+                waiting = true;
+            } else if (wait.outcome() == TargetWait.Outcome.FAIL) {
+                return new TargetCheck(false, Optional.of(cause(wait.change())), Optional.empty());
+            } else if (wait.outcome() == TargetWait.Outcome.WARN) {
+                warning = Optional.of(wait.change());
             }
         }
-        return new TargetCheck(waiting, Optional.empty());
+        return new TargetCheck(waiting, Optional.empty(), warning);
     }
 
-    private static boolean isReplacedSince(TickDraft draft, Service sidecar, Instant editedAt) {
-        return sidecar.progress() instanceof Progress.Rolling
-                || draft.state()
-                        .tasks()
-                        .of(sidecar.id())
-                        .values()
-                        .anyMatch(task -> task.status()
-                                .runningSince()
-                                .filter(editedAt::isBefore)
-                                .isPresent());
-    }
-
-    private static List<Task> keptTasks(TickDraft draft, Service service) {
-        return draft.state()
-                .tasks()
-                .of(service.id())
-                .values()
-                .filter(task -> Replacement.isServing(draft, task) && !OutdatedTasks.isOutdated(draft, service, task))
-                .toList();
-    }
-
-    /** A task that started after the edit may still be opening its ports. */
-    private static Instant listenDeadline(Task task, Instant editedAt) {
-        return task.status()
-                .runningSince()
-                .filter(editedAt::isBefore)
-                .map(since -> since.plus(Thresholds.LISTEN_WAIT))
-                .orElse(editedAt.plus(CLOSED_GRACE));
+    private static TargetWait.Member member(ClusterState state, Service service) {
+        return new TargetWait.Member(
+                service,
+                state.spec(service),
+                service.previous().flatMap(version -> state.specs().get(new SpecKey(service.id(), version))),
+                state.tasks().of(service.id()).values().toList());
     }
 
     /** No decision depends on this cause, so it is stored as text, which every manager and client can read. */

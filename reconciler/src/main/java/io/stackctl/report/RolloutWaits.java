@@ -15,6 +15,7 @@ import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotWait;
+import io.stackctl.rollout.TargetWait;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -146,9 +147,10 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         if (starting.isPresent()) {
             return Optional.of(startWait(service, rolling, starting.get()));
         }
-        return updated.stream()
-                .flatMap(place -> monitorWait(service, rolling, place).stream())
-                .findFirst()
+        return targetWait(service, rolling)
+                .or(() -> updated.stream()
+                        .flatMap(place -> monitorWait(service, rolling, place).stream())
+                        .findFirst())
                 .or(() -> delayEnd(service, rolling)
                         .map(end -> "the delay before the next replica ends in " + until(end)));
     }
@@ -210,6 +212,32 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                 .findFirst()
                 .flatMap(port -> end.map(time -> label(task) + " is not listening yet as the previous task did on port "
                         + port + "; the update continues in " + until(time) + " at the latest"));
+    }
+
+    private Optional<String> targetWait(ServiceState service, Progress.Rolling rolling) {
+        boolean keepsAllTasks =
+                service.previousSpec().filter(service.spec()::keepsTasksOf).isPresent();
+        Predicate<Task> kept = task -> task.serving() instanceof Serving.In
+                && (keepsAllTasks || task.version().equals(service.service().version()));
+        boolean rollingBack = rolling.direction() == Progress.Direction.BACK
+                || revision.flatMap(StackRevision::restores).isPresent();
+        List<TargetWait.Member> others =
+                status.services().stream().map(RolloutWaits::member).toList();
+        return TargetWait.of(member(service), rolling, kept, others, rollingBack).stream()
+                .filter(wait -> status.at().isBefore(wait.end()))
+                .min(Comparator.comparing(TargetWait::end))
+                .map(wait ->
+                        "the new target port " + wait.change().to() + " has not been seen to listen yet; the update "
+                                + switch (wait.outcome()) {
+                                    case CONTINUE -> "continues";
+                                    case WARN -> "continues with a warning";
+                                    case FAIL -> "fails";
+                                }
+                                + " in " + until(wait.end()) + " at the latest");
+    }
+
+    private static TargetWait.Member member(ServiceState service) {
+        return new TargetWait.Member(service.service(), service.spec(), service.previousSpec(), service.tasks());
     }
 
     private Optional<String> monitorWait(ServiceState service, Progress.Rolling rolling, Place place) {

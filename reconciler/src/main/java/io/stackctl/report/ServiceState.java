@@ -20,7 +20,8 @@ import java.util.SortedMap;
  * @param spec the current spec
  * @param tasks all retained tasks, unordered
  * @param stackName the owning stack; empty for a standalone service
- * @param previousSpec the previous spec, if the full service was requested and the manager still has that spec
+ * @param previousSpec the previous spec, if the manager still has it, and the full service was requested or a rollout may wait for
+ *     a new target port
  * @param virtualIps its virtual IPs by network ID, such as {@code 10.0.1.5/24}
  * @param quarantine present if the leader skips the service's stack, or the standalone service itself, because it
  *     triggered a bug

@@ -1,6 +1,7 @@
 package io.stackctl.rollout;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
@@ -12,14 +13,20 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * A port that a task served, and its replacement does not.
+ * A port that a task served, and its replacement does not, or not on every network.
  *
- * @param onLoopback whether the replacement listens on it where no client can connect
+ * @param address where the replacement listens on it instead, if anywhere
  * @param conclusive whether clients are certainly cut off
  */
-record PortLoss(int port, boolean published, boolean onLoopback, boolean conclusive) {
+record PortLoss(int port, boolean published, Optional<String> address, boolean conclusive) {
+    static PortLoss of(ListeningPorts now, int port, boolean published, boolean conclusive) {
+        boolean listens = now.unreachable().contains(port) || now.reachable().contains(port);
+        return new PortLoss(port, published, listens ? Optional.of(now.addressOf(port)) : Optional.empty(), conclusive);
+    }
+
     /** Compares a task with the ports of its replacement. Published ports come first. */
     static List<PortLoss> between(ClusterState state, Service service, Task previous, ListeningPorts now) {
         ServiceSpec spec = state.specs().get(service.spec()).orElse(null);
@@ -33,11 +40,7 @@ record PortLoss(int port, boolean published, boolean onLoopback, boolean conclus
             if (port.protocol() == PortSpec.Protocol.TCP && now.closed().contains(port.target())) {
                 targets.of(previous, port)
                         .filter(before.open()::contains)
-                        .ifPresent(old -> losses.add(new PortLoss(
-                                port.target(),
-                                true,
-                                now.loopback().contains(port.target()),
-                                before.servesSteadily(old))));
+                        .ifPresent(old -> losses.add(of(now, port.target(), true, before.servesSteadily(old))));
             }
         }
         ServiceSpec earlier = state.specs()
@@ -48,13 +51,30 @@ record PortLoss(int port, boolean published, boolean onLoopback, boolean conclus
             if (publishes(spec, port) || now.reachable().contains(port)) {
                 continue;
             }
-            boolean onLoopback = now.loopback().contains(port);
-            if (onLoopback || !mayHaveMoved(port, before, now)) {
+            boolean unreachable = now.unreachable().contains(port);
+            if (unreachable || !mayHaveMoved(port, before, now)) {
                 // Whoever stops publishing a port has said that clients no longer need it.
-                losses.add(new PortLoss(port, false, onLoopback, onLoopback && mayFail && !publishes(earlier, port)));
+                losses.add(of(now, port, false, unreachable && mayFail && !publishes(earlier, port)));
             }
         }
         return losses;
+    }
+
+    /** The ports that remain reachable, but no longer on every network. The lost network may have had no client. */
+    static Stream<PortLoss> onSomeNetwork(Task previous, Task task) {
+        ListeningPorts now = task.status().activity().ports();
+        return now.reachable().stream()
+                .filter(port -> task.addresses().stream()
+                        .anyMatch(own -> !now.accepts(port, own.address()) && accepts(previous, port, own.network())))
+                .map(port -> of(now, port, false, false));
+    }
+
+    private static boolean accepts(Task task, int port, NetworkId network) {
+        ListeningPorts ports = task.status().activity().ports();
+        return ports.reachable().contains(port)
+                && (ports.bindingsOf(port).isEmpty()
+                        || task.addresses().stream()
+                                .anyMatch(own -> own.network().equals(network) && ports.accepts(port, own.address())));
     }
 
     static Optional<PortLoss> firstConclusive(List<PortLoss> losses) {
@@ -75,12 +95,12 @@ record PortLoss(int port, boolean published, boolean onLoopback, boolean conclus
     }
 
     String description() {
-        return "not listening on port " + port + (onLoopback ? " except on the loopback interface" : "")
-                + ", which the previous task served";
+        return "not listening on port " + port
+                + address.map(text -> " except on " + text).orElse("") + ", which the previous task served";
     }
 
     String remedy() {
-        return (onLoopback ? "listen on 0.0.0.0 instead of 127.0.0.1" : "listen on 0.0.0.0:" + port)
+        return "listen on 0.0.0.0:" + port
                 + (published ? ", or stop publishing the port" : ", or deploy once with failure_action: continue");
     }
 }

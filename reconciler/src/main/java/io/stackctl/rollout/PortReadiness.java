@@ -11,6 +11,7 @@ import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.TaskWarning;
+import io.stackctl.port.TargetChange;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.ServiceSpec;
@@ -31,7 +32,7 @@ public final class PortReadiness {
         boolean becomesReady = task.phase().compareTo(Phase.RUNNING) < 0;
         ListeningPorts ports = report.activity().ports();
         if (report.phase() != Phase.RUNNING
-                || (ports.closed().isEmpty() && ports.loopback().isEmpty())) {
+                || (ports.closed().isEmpty() && ports.unreachable().isEmpty())) {
             return report;
         }
         if (!becomesReady) {
@@ -78,7 +79,7 @@ public final class PortReadiness {
     private static Optional<PortLoss> lateLoss(ClusterState state, Service service, Task task, ListeningPorts ports) {
         boolean unfinished =
                 service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused;
-        if (!unfinished || ports.loopback().isEmpty() || !ports.reachable().isEmpty()) {
+        if (!unfinished || ports.unreachable().isEmpty() || !ports.reachable().isEmpty()) {
             return Optional.empty();
         }
         boolean isCurrent = state.spec(service).keepsTasksOf(state.spec(task.spec()));
@@ -94,10 +95,10 @@ public final class PortReadiness {
 
     private static Optional<PortLoss> lossOfRejectedVersion(Task task, ListeningPorts ports) {
         boolean staysCutOff = isHeld(task) && ports.reachable().isEmpty();
-        return Stream.concat(ports.closed().stream(), ports.loopback().stream().filter(_ -> staysCutOff))
+        return Stream.concat(
+                        ports.closed().stream(), ports.unreachable().stream().filter(_ -> staysCutOff))
                 .findFirst()
-                .map(port -> new PortLoss(
-                        port, ports.closed().contains(port), ports.loopback().contains(port), true));
+                .map(port -> PortLoss.of(ports, port, ports.closed().contains(port), true));
     }
 
     /** Whether the agent has reported the task as ready, and only a lost port keeps it from running. */
@@ -108,31 +109,44 @@ public final class PortReadiness {
 
     private static boolean sidecarAwaits(ClusterState state, Service owner) {
         return NetworkSidecars.of(state, owner).stream()
-                .anyMatch(sidecar -> NetworkSidecars.awaitsOwner(state, sidecar, owner));
+                .anyMatch(sidecar -> NetworkSidecars.awaitsOwner(state.spec(sidecar), state.spec(owner)));
     }
 
-    /** Returns the serving tasks of a finished update that lack a port of their predecessors, each with a warning. The agent's next report removes it. */
+    /** Returns the serving tasks of a finished update that lack a port of their predecessors, or leave their owner's {@code closedTarget} closed, each with a warning. The agent's next report removes it. */
     public static List<Task> withWarnings(
-            ClusterState state, Service service, Progress.Rolling rolling, List<Place> places) {
-        if (isRollingBack(state, service) || service.previous().isEmpty()) {
+            ClusterState state,
+            Service service,
+            Progress.Rolling rolling,
+            List<Place> places,
+            Optional<TargetChange> closedTarget) {
+        if (isRollingBack(state, service) || (service.previous().isEmpty() && closedTarget.isEmpty())) {
             return List.of();
         }
         return places.stream()
                 .filter(place -> place.newest().serving() instanceof Serving.In
                         && place.newest().creationOrder().compareTo(rolling.startPosition()) >= 0)
-                .flatMap(place -> withWarning(state, service, place).stream())
+                .flatMap(place -> withWarning(state, service, place, closedTarget).stream())
                 .toList();
     }
 
-    private static Optional<Task> withWarning(ClusterState state, Service service, Place place) {
+    private static Optional<Task> withWarning(
+            ClusterState state, Service service, Place place, Optional<TargetChange> closedTarget) {
         Task task = place.newest();
         Status status = task.status();
         return predecessor(state, place.tasks().stream(), task)
-                .flatMap(previous -> PortLoss.between(
-                                state, service, previous, status.activity().ports())
-                        .stream()
+                .flatMap(previous -> Stream.concat(
+                                PortLoss.between(
+                                        state,
+                                        service,
+                                        previous,
+                                        status.activity().ports())
+                                        .stream(),
+                                PortLoss.onSomeNetwork(previous, task))
                         .findFirst())
-                .map(loss -> TaskWarning.other(loss.description()))
+                .map(PortLoss::description)
+                .or(() -> closedTarget.map(change ->
+                        "nothing in the shared network namespace is listening on the new target port " + change.to()))
+                .map(TaskWarning::other)
                 .filter(warning -> !status.warnings().contains(warning.text()))
                 .map(warning -> Stream.concat(status.typedWarnings().stream(), Stream.of(warning))
                         .toList())

@@ -70,7 +70,7 @@ public enum Feature {
     /** The source of a final copy confirms that no container can write its volumes. */
     WRITER_CHECKS(12),
 
-    /** A task reports its loopback listeners, and which of its ports may be incidental. */
+    /** A task reports its unreachable listeners, the addresses of its listeners, and which of its ports may be incidental. */
     PORT_EVIDENCE(13),
     /** A node records whose writes a copy of a volume has taken over, and names the copies that it deletes at once. */
     COPY_LINEAGE(13),

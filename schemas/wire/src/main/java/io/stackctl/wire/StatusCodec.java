@@ -30,11 +30,17 @@ public final class StatusCodec {
                 .setMessage(status.message())
                 .addAllOpenPorts(status.activity().ports().open())
                 .addAllClosedPorts(status.activity().ports().closed())
-                .addAllLoopbackPorts(status.activity().ports().loopback())
+                .addAllUnreachablePorts(status.activity().ports().unreachable())
                 .addAllIncidentalPorts(status.activity().ports().incidental())
                 .addAllUdpPorts(status.activity().ports().udp())
                 .setPassedCheck(status.activity().passedCheck())
                 .setActivity(ACTIVITY.toMessage(status.activity().kind()));
+        status.activity()
+                .ports()
+                .bindings()
+                .forEach(binding -> message.addListenerBindingsBuilder()
+                        .setPort(binding.port())
+                        .setAddress(binding.address()));
         status.storedError().ifPresent(error -> TaskReasonCodec.write(error, message));
         if (status.typedWarnings().stream().anyMatch(warning -> warning.kind() != TaskWarning.Kind.UNTYPED)) {
             status.typedWarnings().forEach(warning -> message.addWarningKinds(toMessage(warning.kind())));
@@ -109,9 +115,12 @@ public final class StatusCodec {
         var ports = new ListeningPorts(
                 message.getOpenPortsList(),
                 message.getClosedPortsList(),
-                message.getLoopbackPortsList(),
+                message.getUnreachablePortsList(),
                 message.getIncidentalPortsList(),
-                message.getUdpPortsList());
+                message.getUdpPortsList(),
+                message.getListenerBindingsList().stream()
+                        .map(binding -> new ListeningPorts.Binding(binding.getPort(), binding.getAddress()))
+                        .toList());
         // Most stored tasks share this instance.
         return ports.isKnown() ? ports : ListeningPorts.UNKNOWN;
     }

@@ -73,7 +73,7 @@ class DrainedServerTest {
 
     @Test
     void aTaskThatListensOnlyOnUdpMoves() {
-        var ports = new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125));
+        var ports = new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125), List.of());
         Task first = reporting(server(), RUNNING.with(ports));
 
         drain(first);

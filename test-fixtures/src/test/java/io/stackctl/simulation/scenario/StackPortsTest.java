@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.StatusReader;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.StatusWriter;
 import io.stackctl.node.control.request.NetworkRequests;
@@ -18,11 +19,14 @@ import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.Rollout.OnFailure;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.ServiceSpec.Dependencies;
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.copy.ContainerSpecCopy;
 import io.stackctl.spec.copy.ServiceSpecCopy;
 import io.stackctl.spec.project.SharedNamespaces;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +40,7 @@ class StackPortsTest {
 
     private final World world = new World(1, new Coverage(), List.of(), false);
     private final Requests requests = new Requests(world);
+    private boolean sidecarAwaitsOwner;
 
     @BeforeEach
     void deploy() {
@@ -68,11 +73,44 @@ class StackPortsTest {
     void aWaitNamesItsPortAndItsEnd() {
         run(List.of(web("listens-on:80.9100")), ROLLOUT_TIME);
         run(List.of(web("listens-on:80")), Duration.ofSeconds(15));
+        assertThat(waits()).singleElement().asString().contains("port 9100", "the update continues in");
+    }
+
+    @Test
+    void aWaitForANewTargetNamesItsPortAndItsEnd() {
+        run(ownerAndSidecar(81, "listens-late:1"), Duration.ofSeconds(60));
+        assertThat(waits()).singleElement().asString().contains("demo_vpn", "target port 81", "the update fails in");
+    }
+
+    @Test
+    void aSidecarThatStartsAfterItsOwnerWarnsOfAWrongTarget() {
+        sidecarAwaitsOwner = true;
+        run(ownerAndSidecar(81, "listens-on:80"), Duration.ofSeconds(25));
+        assertThat(waits()).singleElement().asString().contains("demo_app", "target port 81", "with a warning in");
+        world.settle(Duration.ofSeconds(40));
+        assertThat(world.service("demo_app").orElseThrow().progress()).isEqualTo(Progress.SETTLED);
+        assertThat(warnings()).singleElement().asString().contains("target port 81");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"listens-on:80", "listens-late:1"})
+    void aSidecarThatStartsAfterItsOwnerAndOpensTheTargetDoesNotWarn(String sidecarImage) {
+        sidecarAwaitsOwner = true;
+        assertThat(release(80, sidecarImage)).isEqualTo(Progress.SETTLED);
+        assertThat(world.service("demo_app").orElseThrow().progress()).isEqualTo(Progress.SETTLED);
+        assertThat(warnings()).isEmpty();
+    }
+
+    private List<String> waits() {
         var status = StatusReader.read(StatusWriter.stack(world.state, Requests.STACK_NAME));
-        assertThat(new RolloutWaits(status, Optional.empty()).lines())
-                .singleElement()
-                .asString()
-                .contains("port 9100", "the update continues in");
+        return new RolloutWaits(status, Optional.empty()).lines();
+    }
+
+    private List<String> warnings() {
+        return world.tasks().stream()
+                .filter(Task::alive)
+                .flatMap(task -> task.status().warnings().stream())
+                .toList();
     }
 
     private static ServiceSpec web(String image) {
@@ -86,6 +124,11 @@ class StackPortsTest {
 
     /** Returns the owner's progress. */
     private Progress release(int target, String sidecarImage) {
+        run(ownerAndSidecar(target, sidecarImage), ROLLOUT_TIME);
+        return world.service("demo_vpn").orElseThrow().progress();
+    }
+
+    private List<ServiceSpec> ownerAndSidecar(int target, String sidecarImage) {
         ServiceSpec owner = SpecBuilder.service("demo_vpn")
                 .ofStack("demo")
                 .image("listens-on:1")
@@ -102,9 +145,10 @@ class StackPortsTest {
         labels.put(SharedNamespaces.Kind.NETWORK.label(), "vpn");
         ServiceSpec sidecar = ServiceSpecCopy.of(app)
                 .container(ContainerSpecCopy.of(app.container()).labels(labels).build())
+                .dependencies(Optional.of(new Dependencies(new TreeMap<>(Map.of("vpn", Condition.HEALTHY))))
+                        .filter(_ -> sidecarAwaitsOwner))
                 .build();
-        run(List.of(owner, sidecar), ROLLOUT_TIME);
-        return world.service("demo_vpn").orElseThrow().progress();
+        return List.of(owner, sidecar);
     }
 
     private void run(List<ServiceSpec> services, Duration time) {

@@ -77,9 +77,7 @@ public final class KernelProcesses implements Processes {
     @Override
     public Optional<OpenPorts> openPorts(ContainerState container) {
         try {
-            return mainProcess(container).isPresent()
-                    ? Optional.of(OpenPorts.of(directory(container.pid())))
-                    : Optional.empty();
+            return mainProcess(container).isPresent() ? Optional.of(OpenPorts.of(container.pid())) : Optional.empty();
         } catch (IOException ended) {
             return Optional.empty();
         }

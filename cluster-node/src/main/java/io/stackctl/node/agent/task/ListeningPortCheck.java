@@ -121,8 +121,8 @@ public final class ListeningPortCheck {
             return judgeInvisible(ports);
         }
         // If the ports were visible before and are not now, the process has exited. The engine will report that.
-        OpenPorts found = open.orElse(OpenPorts.NONE);
-        history.record(ports, found.external(), uptime, task.spec().pace().progressDeadline());
+        var found = ClientPorts.of(task, open.orElse(OpenPorts.NONE));
+        history.record(ports, found.reachable(), uptime, task.spec().pace().progressDeadline());
         Result result = judge(task, ports, found, uptime.minus(start));
         finished = result.recheckDelay().isEmpty();
         return result;
@@ -137,7 +137,7 @@ public final class ListeningPortCheck {
         return new Result(false, false, Optional.empty(), Optional.of(BLIND_CHECK_INTERVAL), ListeningPorts.UNKNOWN);
     }
 
-    private Result judge(TaskAssignment task, Set<Integer> ports, OpenPorts open, Duration waited) {
+    private Result judge(TaskAssignment task, Set<Integer> ports, ClientPorts open, Duration waited) {
         ListeningPorts observed = observe(task, ports, open);
         if (observed.closed().isEmpty()) {
             return Result.passed(searchInterval(task, observed, waited), observed);
@@ -149,16 +149,16 @@ public final class ListeningPortCheck {
                 false,
                 waited.compareTo(waitLimit(task)) >= 0,
                 waited.compareTo(AgentLimits.LISTEN_REPORT_DELAY) >= 0
-                        ? Optional.of(problem(ports, open))
+                        ? Optional.of(problem(ports, observed))
                         : Optional.empty(),
                 Optional.of(pollInterval(waited)),
                 observed);
     }
 
     /** The ports of a range, as for passive FTP, open on demand, so only the lowest published port can count as closed there. */
-    private ListeningPorts observe(TaskAssignment task, Set<Integer> ports, OpenPorts found) {
+    private ListeningPorts observe(TaskAssignment task, Set<Integer> ports, ClientPorts found) {
         Set<Integer> opened = history.opened();
-        List<Integer> unpublished = found.external().stream()
+        List<Integer> unpublished = found.reachable().stream()
                 .filter(port -> !ports.contains(port))
                 .sorted()
                 .toList();
@@ -169,10 +169,7 @@ public final class ListeningPortCheck {
                         .filter(port -> !opened.contains(port))
                         .filter(port -> !isInRange(ports, port) || port.equals(Collections.min(ports)))
                         .toList(),
-                found.loopback().stream()
-                        .filter(port -> !found.external().contains(port))
-                        .sorted()
-                        .toList(),
+                List.copyOf(found.unreachable()),
                 Stream.concat(history.unsteady().stream(), unpublished.stream().filter(ListeningPorts::isEphemeral))
                         .toList(),
                 // A client's socket, such as a resolver's, differs from a server's only by its ephemeral port.
@@ -180,7 +177,8 @@ public final class ListeningPortCheck {
                         .filter(port -> !ListeningPorts.isEphemeral(port)
                                 || publishedUdpPorts(task).contains(port))
                         .sorted()
-                        .toList());
+                        .toList(),
+                found.bindings());
     }
 
     private static Set<Integer> publishedUdpPorts(TaskAssignment task) {
@@ -238,7 +236,7 @@ public final class ListeningPortCheck {
         if (waited.compareTo(DISCOVERY_TIME) >= 0) {
             // The leader may hold such a task until it opens a port.
             boolean mayBeHeld = observed.reachable().isEmpty()
-                    && !observed.loopback().isEmpty()
+                    && !observed.unreachable().isEmpty()
                     && waited.compareTo(task.spec().pace().progressDeadline()) < 0;
             return mayBeHeld ? Optional.of(pollInterval(waited)) : Optional.empty();
         }
@@ -258,11 +256,13 @@ public final class ListeningPortCheck {
                 : AgentLimits.MAX_LISTEN_POLL_INTERVAL;
     }
 
-    private static String problem(Set<Integer> ports, OpenPorts open) {
-        var loopbackPort = ports.stream().filter(open.loopback()::contains).findFirst();
-        return loopbackPort
-                .map(port -> "the container listens on port " + port
-                        + " only on the loopback interface; configure it to listen on 0.0.0.0 instead of 127.0.0.1")
+    private static String problem(Set<Integer> ports, ListeningPorts observed) {
+        return ports.stream()
+                .filter(observed.unreachable()::contains)
+                .findFirst()
+                .map(port -> "the container listens on port " + port + " only on " + observed.addressOf(port)
+                        + "; configure it to listen on 0.0.0.0 instead"
+                        + (observed.bindingsOf(port).isEmpty() ? " of 127.0.0.1" : ""))
                 .orElseGet(() -> "nothing in the container is listening on port "
                         + ports.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
     }

@@ -4,6 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
@@ -15,6 +16,8 @@ import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.control.loop.RootRotation;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.port.TargetChange;
+import io.stackctl.rollout.NetworkSidecars;
 import io.stackctl.rollout.SlotWait;
 import io.stackctl.rollout.VirtualIps;
 import io.stackctl.schedule.Capacity;
@@ -46,8 +49,10 @@ import io.stackctl.wire.proto.VersionedSpecMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Builds listing responses from one cluster state. They never include secret values. */
 public final class Listings {
@@ -260,6 +265,7 @@ public final class Listings {
                 .setService(ServiceCodec.toMessage(service))
                 .setSpec(SpecCodec.toMessage(state.spec(service)))
                 .addAllStalledRestores(SlotWait.Restore.stalledVolumes(state, service));
+        specBeforeTargetChange(service).map(SpecCodec::toMessage).ifPresent(message::setPreviousSpec);
         service.stack().flatMap(id -> state.stacks().get(id)).map(Stack::name).ifPresent(message::setStackName);
         quarantines.get(Workload.of(service)).map(QuarantineCodec::toMessage).ifPresent(message::setQuarantine);
         VirtualIps.inUse(state, service)
@@ -275,6 +281,16 @@ public final class Listings {
             }
         });
         return message.build();
+    }
+
+    /** A client needs the previous spec to explain a rollout's wait for a new target. */
+    private Optional<ServiceSpec> specBeforeTargetChange(Service service) {
+        return service.previous()
+                .flatMap(version -> state.specs().get(new SpecKey(service.id(), version)))
+                .filter(previous ->
+                        !TargetChange.between(previous, state.spec(service)).isEmpty())
+                .filter(_ -> Stream.concat(Stream.of(service), NetworkSidecars.of(state, service).stream())
+                        .anyMatch(member -> member.progress() instanceof Progress.Rolling));
     }
 
     private SortedSet<SpecKey> olderSpecs(Service service) {

@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane.conntrack;
 
+import io.stackctl.node.io.NetlinkSocket;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -32,9 +33,9 @@ final class KernelConnections implements AutoCloseable {
     }
 
     KernelConnections() throws IOException {
-        listSocket = new NetlinkSocket();
+        listSocket = new NetlinkSocket(NetlinkSocket.NETFILTER);
         try {
-            removeSocket = new NetlinkSocket();
+            removeSocket = new NetlinkSocket(NetlinkSocket.NETFILTER);
         } catch (IOException failure) {
             listSocket.close();
             throw failure;

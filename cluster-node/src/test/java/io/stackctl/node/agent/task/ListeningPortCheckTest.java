@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.reason.ListeningPorts;
+import io.stackctl.cluster.reason.ListeningPorts.Binding;
 import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.FakeRuntime.Verb;
@@ -20,6 +21,7 @@ import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.PortSpec.Protocol;
 import io.stackctl.spec.PortSpec.PublishMode;
+import io.stackctl.spec.Subnet;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When a task without a health check counts as running. */
 class ListeningPortCheckTest {
@@ -193,7 +197,7 @@ class ListeningPortCheckTest {
         bench.follow(nodeState(1).network("back", "10.0.0.0/24").with(task("t1").on("back", "10.0.0.2")));
         bench.await("t1", Phase.RUNNING);
         bench.openPorts = Optional.of(new OpenPorts(Set.of(), Set.of(), Set.of(8125, 40_000)));
-        awaitPorts(new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125)));
+        awaitPorts(new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125), List.of()));
     }
 
     @Test
@@ -212,6 +216,44 @@ class ListeningPortCheckTest {
         restarted.resume(ports);
         assertThat(restarted.check(task, routed, () -> both, Duration.ZERO).ports())
                 .isEqualTo(ports);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, ::, false, false",
+        "false, ::, false, false",
+        "true, ::, true, true",
+        "false, ::, true, true",
+        "true, 10.0.0.2, false, false",
+        "true, 10.0.1.2, false, true",
+        "false, 10.0.0.2, false, true",
+        "false, 100.64.0.1, false, true"
+    })
+    void aListenerIsClosedIfItsClientsCannotUseItsAddress(
+            boolean published, String address, boolean hasIpv6, boolean reachable) {
+        var task = (published ? publishing(Protocol.TCP) : task("t1"))
+                .on("back", "10.0.0.2")
+                .on("front", "10.0.1.2");
+        List<Binding> bindings = List.of(new Binding(80, address));
+        ListeningPorts ports = observe(
+                task, new OpenPorts(Set.of(80), Set.of(), Set.of(), bindings, hasIpv6, Subnet.parse("10.0.1.0/24")));
+        assertThat(ports.open().contains(80)).isEqualTo(reachable);
+        assertThat(ports.unreachable().contains(80)).isEqualTo(!reachable);
+        assertThat(ports.bindings()).isEqualTo(bindings);
+    }
+
+    @Test
+    void aListenerOnTheOnlyAddressOfATaskIsAsGoodAsAny() {
+        var open = new OpenPorts(
+                Set.of(80), Set.of(), Set.of(), List.of(new Binding(80, "10.0.0.2")), false, Optional.empty());
+        assertThat(observe(publishing(Protocol.TCP).on("back", "10.0.0.2"), open))
+                .isEqualTo(new ListeningPorts(List.of(80), List.of()));
+    }
+
+    private static ListeningPorts observe(AssignmentBuilder task, OpenPorts open) {
+        return new ListeningPortCheck()
+                .check(task.build(), Set.of(), () -> Optional.of(open), Duration.ZERO)
+                .ports();
     }
 
     @Test

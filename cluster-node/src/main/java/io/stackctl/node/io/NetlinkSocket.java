@@ -1,6 +1,5 @@
-package io.stackctl.node.dataplane.conntrack;
+package io.stackctl.node.io;
 
-import io.stackctl.node.io.Libc;
 import io.stackctl.node.io.Libc.Function;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -11,13 +10,17 @@ import java.nio.ByteOrder;
  * The kernel processes a message during the send, and prepares the next part of a long response during the previous
  * receive. So the data to receive is always ready, and no call ever blocks.
  */
-/** A netfilter netlink socket in the network namespace of the thread that opens it. Not thread-safe. */
-final class NetlinkSocket implements AutoCloseable {
+/** A netlink socket in the network namespace of the thread that opens it. Not thread-safe. */
+public final class NetlinkSocket implements AutoCloseable {
+    /** The netlink protocols. */
+    public static final int SOCK_DIAG = 4;
+
+    public static final int NETFILTER = 12;
+
     private static final int AF_NETLINK = 16;
     private static final int SOCK_RAW = 3;
     private static final int SOCK_NONBLOCK = 0x800;
     private static final int SOCK_CLOEXEC = 0x80000;
-    private static final int NETLINK_NETFILTER = 12;
 
     /** The maximum size of one part of a kernel response. */
     private static final int BUFFER_BYTES = 32 * 1024;
@@ -26,20 +29,19 @@ final class NetlinkSocket implements AutoCloseable {
     private final long address = MemorySegment.ofBuffer(buffer).address();
     private final long descriptor;
 
-    NetlinkSocket() throws IOException {
-        descriptor =
-                call("open", Function.SOCKET, AF_NETLINK, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, NETLINK_NETFILTER);
+    public NetlinkSocket(int protocol) throws IOException {
+        descriptor = call("open", Function.SOCKET, AF_NETLINK, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, protocol);
     }
 
     /** Sends {@code messages} from its position to its limit. */
-    void send(ByteBuffer messages) throws IOException {
+    public void send(ByteBuffer messages) throws IOException {
         long length = messages.remaining();
         buffer.clear().put(messages);
         var _ = call("write to", Function.WRITE, descriptor, address, length);
     }
 
     /** Returns the next part of a response, which holds whole messages. The next call on this socket overwrites it. */
-    ByteBuffer receive() throws IOException {
+    public ByteBuffer receive() throws IOException {
         long length = call("read from", Function.READ, descriptor, address, BUFFER_BYTES);
         return buffer.clear().limit((int) length);
     }
