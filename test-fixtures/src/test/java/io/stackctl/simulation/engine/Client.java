@@ -87,6 +87,7 @@ public record Client(World world, Agent origin, Route route) {
         return liveTasks(origin)
                 .flatMap(task -> task.spec().ports().stream()
                         .filter(port -> port.mode() == PortSpec.PublishMode.HOST && port.overlaps(wanted.declared()))
+                        .filter(port -> wanted.isBoundBy(port.hostAddress()))
                         .map(port -> listens(origin, task.key(), port.target())));
     }
 

@@ -26,15 +26,18 @@ public final class Images {
     /** Followed by the only node that can get the image. */
     private static final String ONLY_ON = "only-on:";
 
-    /** Followed by port numbers, separated by dots. A number may have the prefix {@link #LOOPBACK} or {@link #ON_DEMAND}. */
-    private static final String LISTENS_ON = "listens-on:";
+    /** Followed by port numbers, separated by dots. A number may have the prefix {@link #LOOPBACK}, {@link #IPV6_ONLY} or {@link #ON_DEMAND}. */
+    public static final String LISTENS_ON = "listens-on:";
 
-    static final String LOOPBACK = "loopback";
+    public static final String LOOPBACK = "loopback";
+
+    /** Marks a port that accepts only IPv6, which no simulated client uses. */
+    public static final String IPV6_ONLY = "ipv6only";
 
     /** Marks a port that someone opens after {@link #DEMAND_DELAY}. */
-    static final String ON_DEMAND = "demand";
+    public static final String ON_DEMAND = "demand";
 
-    static final Duration DEMAND_DELAY = Duration.ofSeconds(50);
+    public static final Duration DEMAND_DELAY = Duration.ofSeconds(50);
 
     private static final Set<Integer> USUAL_PORTS = Set.of(80);
 
@@ -85,6 +88,11 @@ public final class Images {
     /** Whether the program starts and keeps running on every node. */
     public static boolean keepsRunning(String image) {
         return image.startsWith("good") || image.startsWith(LISTENS_ON) || listensLate(image);
+    }
+
+    /** Whether every container fails, sooner or later. */
+    public static boolean alwaysFails(String image) {
+        return exitsAtOnce(image) || failsAtStart(image) || crashes(image) || crashesLate(image);
     }
 
     public static boolean listensLate(String image) {

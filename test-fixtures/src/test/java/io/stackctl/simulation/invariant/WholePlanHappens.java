@@ -14,7 +14,9 @@ import io.stackctl.rehearsal.Forecast.TaskChanges;
 import io.stackctl.rehearsal.Rehearsal;
 import io.stackctl.rehearsal.RehearsedPlan;
 import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeReasons;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,7 @@ public final class WholePlanHappens implements Invariant {
     public void beforeStart(World world, NodeId node, TaskKey key) {
         Optional<Service> service = world.state.services().get(key.service()).filter(this::isPlanned);
         Optional<Task> task = world.state.tasks().get(key);
-        if (service.isEmpty() || task.isEmpty()) {
+        if (service.isEmpty() || task.isEmpty() || retriesFailingVersion(world.state, service.get(), task.get())) {
             return;
         }
         boolean afterOld = before.tasks()
@@ -54,6 +56,12 @@ public final class WholePlanHappens implements Invariant {
                         world.state.tasks().get(old.key()).filter(Task::alive).isEmpty());
         starts.computeIfAbsent(service.get().name(), _ -> new TreeMap<>())
                 .putIfAbsent(task.get().slot(), new Start(node, afterOld));
+    }
+
+    /** A version that keeps failing is restarted until the command replaces it, which no plan can foresee. */
+    private static boolean retriesFailingVersion(ClusterState state, Service service, Task task) {
+        ServiceSpec spec = state.spec(task.spec());
+        return Images.alwaysFails(Images.behavior(spec)) && !state.spec(service).keepsTasksOf(spec);
     }
 
     private boolean isPlanned(Service service) {

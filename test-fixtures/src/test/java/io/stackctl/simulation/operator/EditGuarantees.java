@@ -5,6 +5,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.outage.Outage;
 import io.stackctl.simulation.engine.CachingClient;
 import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
@@ -66,7 +67,7 @@ public final class EditGuarantees {
 
     /** A plan assumes that the new version works. */
     private void checkPlan(ObservedRollout rollout) {
-        if (rollout.converged()) {
+        if (rollout.converged() && !Images.alwaysFails(Images.behavior(rollout.to()))) {
             rollout.tasks().check(rollout.after(), coverage);
         }
     }
