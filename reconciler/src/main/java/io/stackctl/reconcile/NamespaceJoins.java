@@ -201,7 +201,9 @@ final class NamespaceJoins implements Stage {
             return false;
         }
         Optional<Place> place = draft.slotIndex(owner).place(ownerTask.slot());
-        return place.isPresent() && place.get().occupants().size() > 1;
+        return place.isPresent()
+                && place.get().occupants().size() > 1
+                && !place.get().occupants().getLast().key().equals(ownerTask.key());
     }
 
     private static Optional<Service> findOwner(TickDraft draft, Task task, String name) {

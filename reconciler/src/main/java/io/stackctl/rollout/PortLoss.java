@@ -52,7 +52,8 @@ record PortLoss(int port, boolean published, Optional<String> address, boolean c
                 continue;
             }
             boolean unreachable = now.unreachable().contains(port);
-            if (unreachable || !mayHaveMoved(port, before, now)) {
+            boolean wasPublished = publishes(earlier, port) || ownerHasDropped(state, service, port);
+            if (unreachable || !isReplacedHarmlessly(port, wasPublished, before, now)) {
                 // Whoever stops publishing a port has said that clients no longer need it.
                 losses.add(of(now, port, false, unreachable && mayFail && !publishes(earlier, port)));
             }
@@ -79,6 +80,35 @@ record PortLoss(int port, boolean published, Optional<String> address, boolean c
 
     static Optional<PortLoss> firstConclusive(List<PortLoss> losses) {
         return losses.stream().filter(PortLoss::conclusive).findFirst();
+    }
+
+    /** Whether the last edit of the service whose network namespace this one joins stopped publishing the port. */
+    private static boolean ownerHasDropped(ClusterState state, Service service, int port) {
+        return NetworkSidecars.partners(state, service).stream()
+                .filter(owner -> !publishes(state.spec(owner), port))
+                .flatMap(owner ->
+                        owner
+                                .previous()
+                                .flatMap(version -> state.specs().get(new SpecKey(owner.id(), version)))
+                                .stream())
+                .anyMatch(previous -> publishes(previous, port));
+    }
+
+    /** Clients follow a published port, and the kernel assigns a new port to each task. A call by name follows no move. */
+    private static boolean isReplacedHarmlessly(
+            int port, boolean wasPublished, ListeningPorts before, ListeningPorts now) {
+        if (wasPublished) {
+            return mayHaveMoved(port, before, now);
+        }
+        return ListeningPorts.isEphemeral(port)
+                && now.reachable().stream()
+                        .anyMatch(other -> ListeningPorts.isEphemeral(other)
+                                && !before.reachable().contains(other));
+    }
+
+    /** Whether the port may yet open. That is unlikely if the program listens on a new port instead. */
+    boolean isWorthAwaiting(ListeningPorts before, ListeningPorts now) {
+        return published || now.unreachable().contains(port) || !mayHaveMoved(port, before, now);
     }
 
     /** A new port that the kernel may have assigned stands in only for another of that kind. */

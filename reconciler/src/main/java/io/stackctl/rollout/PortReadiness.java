@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 
 /** Keeps a replacement out of service until it is seen to listen as its predecessor did. */
 public final class PortReadiness {
+    /** A task may have lost a whole range of ports. */
+    private static final int MAX_WARNINGS = 4;
+
     private PortReadiness() {}
 
     /** Returns the status to record for an agent's report. The agent reports again whenever the task's ports change. */
@@ -46,8 +49,10 @@ public final class PortReadiness {
         }
         return state.services()
                 .get(task.service())
-                .flatMap(service ->
-                        conclusiveLoss(state, service, task, ports).filter(_ -> !sidecarAwaits(state, service)))
+                .flatMap(service -> conclusiveLoss(state, service, task, ports)
+                        .filter(_ -> !sidecarAwaits(state, service))
+                        .filter(loss ->
+                                ports.unreachable().contains(loss.port()) || !keepsSidecarsOut(state, service, task)))
                 .map(loss -> withError(report, Phase.STARTING, TaskActivity.PROCESS_STARTED.with(ports), loss))
                 .orElse(report);
     }
@@ -107,6 +112,18 @@ public final class PortReadiness {
                 && task.status().activity().ports().isKnown();
     }
 
+    /** A sidecar, which may be the one that listens, cannot join while the old and the new owner both run on its node. */
+    private static boolean keepsSidecarsOut(ClusterState state, Service owner, Task task) {
+        return !NetworkSidecars.of(state, owner).isEmpty()
+                && state.tasks()
+                        .of(owner.id())
+                        .values()
+                        .anyMatch(other -> !other.key().equals(task.key())
+                                && other.alive()
+                                && other.occupiesSlot()
+                                && other.node().equals(task.node()));
+    }
+
     private static boolean sidecarAwaits(ClusterState state, Service owner) {
         return NetworkSidecars.of(state, owner).stream()
                 .anyMatch(sidecar -> NetworkSidecars.awaitsOwner(state.spec(sidecar), state.spec(owner)));
@@ -133,24 +150,26 @@ public final class PortReadiness {
             ClusterState state, Service service, Place place, Optional<TargetChange> closedTarget) {
         Task task = place.newest();
         Status status = task.status();
-        return predecessor(state, place.tasks().stream(), task)
+        ListeningPorts ports = status.activity().ports();
+        Stream<String> losses = predecessor(state, place.tasks().stream(), task).stream()
                 .flatMap(previous -> Stream.concat(
-                                PortLoss.between(
-                                        state,
-                                        service,
-                                        previous,
-                                        status.activity().ports())
-                                        .stream(),
-                                PortLoss.onSomeNetwork(previous, task))
-                        .findFirst())
-                .map(PortLoss::description)
-                .or(() -> closedTarget.map(change ->
-                        "nothing in the shared network namespace is listening on the new target port " + change.to()))
+                        PortLoss.between(state, service, previous, ports).stream(),
+                        PortLoss.onSomeNetwork(previous, task)))
+                .map(PortLoss::description);
+        Stream<String> target = closedTarget.stream()
+                .map(change ->
+                        "nothing in the shared network namespace is listening on the new target port " + change.to());
+        List<TaskWarning> added = Stream.concat(target, losses)
+                .distinct()
+                .limit(MAX_WARNINGS)
                 .map(TaskWarning::other)
                 .filter(warning -> !status.warnings().contains(warning.text()))
-                .map(warning -> Stream.concat(status.typedWarnings().stream(), Stream.of(warning))
-                        .toList())
-                .map(warnings -> task.reporting(status.withTypedWarnings(warnings)));
+                .toList();
+        if (added.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(task.reporting(status.withTypedWarnings(
+                Stream.concat(status.typedWarnings().stream(), added.stream()).toList())));
     }
 
     /**
@@ -176,8 +195,10 @@ public final class PortReadiness {
         ListeningPorts ports = task.status().activity().ports();
         List<PortLoss> awaited = PortLoss.between(state, service, previous, ports).stream()
                 .filter(loss -> loss.published() || !hasHealthCheck(own))
+                .filter(loss ->
+                        loss.isWorthAwaiting(previous.status().activity().ports(), ports))
                 .toList();
-        if (awaited.isEmpty() || task.status().runningSince().isEmpty()) {
+        if (awaited.isEmpty() || task.status().runningSince().isEmpty() || keepsSidecarsOut(state, service, task)) {
             return Optional.empty();
         }
         boolean servesNothing =

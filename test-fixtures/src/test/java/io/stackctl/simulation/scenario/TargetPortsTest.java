@@ -207,13 +207,22 @@ class TargetPortsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"80.40001, 80.40002", "80, 90", "80.loopback9229, 80", "loopback80, loopback80.loopback81"})
+    @CsvSource({"80.40001, 80.40002", "80.loopback9229, 80", "loopback80, loopback80.loopback81"})
     void aReleaseThatLosesNoPortNeitherWaitsNorWarns(String before, String after) {
         apply("listens-on:" + before);
         begin("listens-on:" + after);
         world.settle(Duration.ofSeconds(29));
         assertThat(service().progress()).isEqualTo(Progress.SETTLED);
         assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aMovedUnpublishedPortCostsNoWaitButWarns() {
+        apply("listens-on:80");
+        begin("listens-on:90");
+        world.settle(Duration.ofSeconds(29));
+        assertThat(service().progress()).isEqualTo(Progress.SETTLED);
+        assertThat(warnings()).hasSize(2).allMatch(text -> text.contains("not listening on port 80"));
     }
 
     @Test

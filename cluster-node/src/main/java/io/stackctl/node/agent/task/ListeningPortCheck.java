@@ -5,6 +5,7 @@ import io.stackctl.node.agent.process.OpenPorts;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.project.SharedNamespaces;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.util.Collections;
@@ -87,7 +88,7 @@ public final class ListeningPortCheck {
     }
 
     /** Whether the last check covered the ports that the task has now, and asked for no further one. */
-    boolean hasFinished(TaskAssignment task, Set<Integer> routed) {
+    public boolean hasFinished(TaskAssignment task, Set<Integer> routed) {
         return finished && checkedPorts.equals(ports(task, routed));
     }
 
@@ -207,8 +208,10 @@ public final class ListeningPortCheck {
         return ports;
     }
 
+    /** A task that joins another's network namespace is reached by that one's name. */
     private static boolean isReachableByName(TaskAssignment task) {
-        return !task.addresses().isEmpty() && SlotHealth.isLongRunning(task.spec());
+        boolean joinsNetwork = SharedNamespaces.of(task.spec()).containsKey(SharedNamespaces.Kind.NETWORK);
+        return (joinsNetwork || !task.addresses().isEmpty()) && SlotHealth.isLongRunning(task.spec());
     }
 
     /**
