@@ -4,6 +4,8 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.spec.Lease;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +24,12 @@ public final class Container {
 
     /** The ports that the program has opened. */
     Set<Integer> openPorts = Set.of();
+    /** The ports that the program has opened on the loopback interface. */
+    Set<Integer> loopbackPorts = Set.of();
+    /** The ports that the program has opened only for IPv6, which no client uses. */
+    Set<Integer> ipv6OnlyPorts = Set.of();
+    /** The containers that have joined this one's network namespace. */
+    final List<Container> sidecars = new ArrayList<>();
     /** What the agent last observed of them. */
     ListeningPorts reportedPorts = ListeningPorts.UNKNOWN;
 
@@ -30,9 +38,13 @@ public final class Container {
         this.lease = lease;
     }
 
-    /** A program closes its ports as soon as it gets the stop signal. */
     boolean listensOn(int port) {
-        return live() && !stopping && openPorts.contains(port);
+        return holdsPorts() && (openPorts.contains(port) || sidecars.stream().anyMatch(other -> other.listensOn(port)));
+    }
+
+    /** A program closes its ports as soon as it gets the stop signal. */
+    boolean holdsPorts() {
+        return live() && !stopping;
     }
 
     boolean ended() {

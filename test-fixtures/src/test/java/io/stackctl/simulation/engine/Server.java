@@ -2,6 +2,7 @@ package io.stackctl.simulation.engine;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.ListeningPorts.Binding;
 import io.stackctl.node.agent.process.OpenPorts;
 import io.stackctl.node.agent.task.ListeningPortCheck;
 import io.stackctl.spec.PortSpec;
@@ -12,10 +13,14 @@ import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A program that opens ports, as the real agent's port check observes it. A health check passes once the program listens on any port. */
 final class Server {
@@ -24,7 +29,8 @@ final class Server {
     private final TaskKey key;
     private final Container container;
     private final ListeningPortCheck portCheck = new ListeningPortCheck();
-    private Set<Integer> loopbackPorts = Set.of();
+    private Container namespaceOwner;
+    private final Instant startedAt;
     private boolean exited;
     private boolean checkScheduled;
 
@@ -33,9 +39,12 @@ final class Server {
         this.agent = agent;
         this.key = key;
         this.container = container;
+        namespaceOwner = container;
+        startedAt = world.now;
     }
 
     void start(String image) {
+        joinNamespace();
         exited = Images.exitsAtOnce(image);
         Duration startup = Images.listensLate(image) ? Images.LATE_LISTEN : world.between(200, 2_500);
         if (exited) {
@@ -48,9 +57,24 @@ final class Server {
         checkAfter(Duration.ZERO);
     }
 
+    /** A sidecar stays in the namespace that it joined at its start, even if the owner is replaced. */
+    private void joinNamespace() {
+        Optional<String> owner = spec().map(spec -> SharedNamespaces.of(spec).get(SharedNamespaces.Kind.NETWORK));
+        agent.servers.values().stream()
+                .filter(other -> owner.isPresent() && !other.hasEnded())
+                .filter(other -> owner.equals(other.spec().map(ServiceSpec::name)))
+                .max(Comparator.comparing((Server other) -> other.container.slot.equals(container.slot))
+                        .thenComparing(other -> other.startedAt))
+                .ifPresent(other -> {
+                    namespaceOwner = other.container;
+                    namespaceOwner.sidecars.add(container);
+                });
+    }
+
     private void listen(String image) {
         container.openPorts = Images.ports(image);
-        loopbackPorts = Images.ports(image, Images.LOOPBACK);
+        container.loopbackPorts = Images.ports(image, Images.LOOPBACK);
+        container.ipv6OnlyPorts = Images.ports(image, Images.IPV6_ONLY);
         var allPorts = new TreeSet<>(container.openPorts);
         if (allPorts.addAll(Images.ports(image, Images.ON_DEMAND))) {
             world.after(Images.DEMAND_DELAY, () -> container.openPorts = allPorts);
@@ -60,7 +84,7 @@ final class Server {
     }
 
     boolean hasEnded() {
-        return !container.live() || container.stopping;
+        return !container.holdsPorts();
     }
 
     void check() {
@@ -74,7 +98,15 @@ final class Server {
                 .healthcheck()
                 .filter(check -> !check.disabled())
                 .isPresent();
-        if (hasHealthCheck && container.openPorts.isEmpty() && loopbackPorts.isEmpty()) {
+        if (hasHealthCheck
+                && container.openPorts.isEmpty()
+                && container.loopbackPorts.isEmpty()
+                && container.ipv6OnlyPorts.isEmpty()) {
+            return;
+        }
+        if (container.phase == Phase.RUNNING
+                && container.reportedPorts.hasFixedPort()
+                && portCheck.hasFinished(task, routedPorts(applied))) {
             return;
         }
         ListeningPortCheck.Result result =
@@ -101,19 +133,30 @@ final class Server {
     }
 
     private Optional<OpenPorts> sockets() {
-        return exited ? Optional.empty() : Optional.of(new OpenPorts(portsOfNamespace(), loopbackPorts));
+        if (exited) {
+            return Optional.empty();
+        }
+        Set<Integer> ipv6Only = portsOfNamespace(member -> member.ipv6OnlyPorts);
+        var external = new TreeSet<>(portsOfNamespace(member -> member.openPorts));
+        external.addAll(ipv6Only);
+        List<Binding> bindings = ipv6Only.stream()
+                .map(port -> new Binding(port, Binding.IPV6_ONLY))
+                .toList();
+        return Optional.of(new OpenPorts(
+                external,
+                portsOfNamespace(member -> member.loopbackPorts),
+                Set.of(),
+                bindings,
+                false,
+                Optional.empty()));
     }
 
     /** The kernel lists the listeners of all containers in the network namespace. */
-    private Set<Integer> portsOfNamespace() {
-        Optional<String> name = spec().map(ServiceSpec::name);
-        var ports = new TreeSet<>(container.openPorts);
-        agent.servers.values().stream()
-                .filter(other -> !other.hasEnded() && name.isPresent())
-                .filter(other -> name.equals(
-                        other.spec().map(spec -> SharedNamespaces.of(spec).get(SharedNamespaces.Kind.NETWORK))))
-                .forEach(other -> ports.addAll(other.container.openPorts));
-        return ports;
+    private Set<Integer> portsOfNamespace(Function<Container, Set<Integer>> ports) {
+        return Stream.concat(Stream.of(namespaceOwner), namespaceOwner.sidecars.stream())
+                .filter(Container::holdsPorts)
+                .flatMap(member -> ports.apply(member).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private Optional<ServiceSpec> spec() {

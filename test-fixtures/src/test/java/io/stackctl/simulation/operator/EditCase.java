@@ -88,7 +88,7 @@ public record EditCase(Baseline baseline, List<FieldEdit> edits) {
         return spec.networks().isEmpty() ? apply(spec, parse("networks.network two")) : spec;
     }
 
-    private static ServiceSpec apply(ServiceSpec spec, List<FieldEdit> edits) {
+    static ServiceSpec apply(ServiceSpec spec, List<FieldEdit> edits) {
         ServiceSpec result = spec;
         for (FieldEdit edit : edits) {
             result = edit.applyTo(result);

@@ -1,8 +1,12 @@
 package io.stackctl.simulation.operator;
 
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.node.control.loop.Request;
@@ -28,12 +32,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** A healthy cluster that runs one command at a time under requests, and reports what happened. */
 final class EditedCluster {
+    static final Duration LOSS_DETECTION = Duration.ofSeconds(5);
+
     private static final Duration LONGEST_ROLLOUT = Duration.ofMinutes(30);
 
     /** Long enough for the nodes to apply the last change and to stop the tasks that it removed. */
@@ -63,7 +70,28 @@ final class EditedCluster {
 
     /** Empty if the deploy is refused. */
     Optional<ObservedRollout> deploy(ServiceSpec from, ServiceSpec to) {
-        return read(to).flatMap(request -> observe(request, false, from, to));
+        return deploy(from, to, List.of());
+    }
+
+    Optional<ObservedRollout> deploy(ServiceSpec from, ServiceSpec to, List<ServiceSpec> sidecars) {
+        return read(to, sidecars).flatMap(request -> observe(request, false, from, to));
+    }
+
+    void runFor(Duration time) {
+        world.settle(time);
+    }
+
+    /** The node stays away, and the leader notices that only after {@link #LOSS_DETECTION}. */
+    void loseNodeAfter(Duration delay, NodeId id) {
+        world.after(delay, () -> {
+            world.calm = false;
+            Objects.requireNonNull(world.agents.get(id)).cut();
+        });
+        world.after(delay.plus(LOSS_DETECTION), () -> {
+            Node node = world.state.nodes().get(id).orElseThrow();
+            world.leader.request(
+                    new Change.PutNode(node.with(new Node.NodeStatus(Node.State.DOWN, "", ""), world.now)));
+        });
     }
 
     /** Empty if the rollback is refused. */
@@ -87,8 +115,8 @@ final class EditedCluster {
     }
 
     /** Empty if the manager rejects the combination of fields as it decodes the request. */
-    private Optional<Request<StackRequests.Deployed>> read(ServiceSpec spec) {
-        var services = new ArrayList<ServiceSpec>();
+    private Optional<Request<StackRequests.Deployed>> read(ServiceSpec spec, List<ServiceSpec> sidecars) {
+        var services = new ArrayList<>(sidecars);
         spec.dependencies().ifPresent(_ -> services.add(EditScenario.service("a_db", 1)));
         services.add(EditScenario.labeled(spec));
         List<String> objects = EditScenario.OBJECTS;
@@ -121,7 +149,12 @@ final class EditedCluster {
         var witness = new WholePlanHappens(before, reply.get().plan().orElseThrow());
         world.invariants.add(log);
         world.invariants.add(witness);
-        awaitRest();
+        Duration duration = awaitEnd();
+        List<String> warnings = world.tasks().stream()
+                .filter(Task::occupiesSlot)
+                .flatMap(task -> task.status().warnings().stream())
+                .toList();
+        world.settle(AFTERMATH);
         world.invariants.remove(witness);
         world.invariants.remove(log);
 
@@ -140,6 +173,8 @@ final class EditedCluster {
                 before,
                 world.state,
                 converged,
+                duration,
+                warnings,
                 log.routes(),
                 log.failures(),
                 unreachable,
@@ -147,8 +182,10 @@ final class EditedCluster {
     }
 
     /** A host port is open only on the nodes that run a task. */
-    private boolean works(Route route) {
-        List<Client> clients = Client.onEveryNode(world, route);
+    boolean works(Route route) {
+        List<Client> clients = Client.onEveryNode(world, route).stream()
+                .filter(client -> client.origin().up())
+                .toList();
         boolean isHostPort =
                 route instanceof Route.PublishedPort port && port.declared().mode() == PortSpec.PublishMode.HOST;
         return isHostPort
@@ -156,13 +193,14 @@ final class EditedCluster {
                 : clients.stream().allMatch(Client::succeeds);
     }
 
-    private void awaitRest() {
-        Instant limit = world.now.plus(LONGEST_ROLLOUT);
+    private Duration awaitEnd() {
+        Instant start = world.now;
+        Instant limit = start.plus(LONGEST_ROLLOUT);
         do {
             Violation.unless(world.now.isBefore(limit), "the rollout does not end");
             world.settle(Duration.ofSeconds(1));
         } while (isRolling());
-        world.settle(AFTERMATH);
+        return Duration.between(start, world.now);
     }
 
     private boolean isRolling() {

@@ -8,6 +8,7 @@ import io.stackctl.plan.StackPlan;
 import io.stackctl.simulation.engine.Route;
 import io.stackctl.simulation.invariant.WholePlanHappens;
 import io.stackctl.spec.ServiceSpec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import java.util.Set;
  * What an accepted deploy or rollback announced, and what then happened until the cluster came to rest.
  *
  * @param converged whether the command reached {@code to}, instead of pausing or being undone
+ * @param duration the time until the rollout ended
+ * @param warnings the warnings of the running tasks at that time
  * @param served the routes that worked before the command
  * @param interrupted the routes that worked before the command and then lost a request, each with its first failure
  * @param unreachable the routes of {@code to} that do not work at the end
@@ -30,6 +33,8 @@ record ObservedRollout(
         ClusterState before,
         ClusterState after,
         boolean converged,
+        Duration duration,
+        List<String> warnings,
         Set<Route> served,
         Map<Route, String> interrupted,
         Set<Route> unreachable,

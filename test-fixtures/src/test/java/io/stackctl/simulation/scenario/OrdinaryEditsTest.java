@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.operator.EditCase;
 import io.stackctl.simulation.operator.EditGuarantees;
+import io.stackctl.simulation.operator.ListenerEdit;
+import io.stackctl.simulation.operator.ListenerGuarantees;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class OrdinaryEditsTest {
     private static final int PAIR_SEEDS = 800;
+    private static final int LISTENER_SEEDS = 1_000;
+    private static final int SEEDS_FOR_ALL_VERDICTS = 200;
 
     /** Each case has up to five rollouts, so the requested number of seeds is divided by this. */
     private static final int SHARE = 4;
@@ -45,6 +51,20 @@ class OrdinaryEditsTest {
     @Test
     void pairsOfEditsKeepTheGuarantees() {
         assertAllPass(share(PAIR_SEEDS), EditCase::pair);
+    }
+
+    @Test
+    void theVerdictOnChangedListenersIsRightInBothDirections() {
+        Coverage coverage = assertAllPass(
+                share(LISTENER_SEEDS),
+                ListenerEdit::draw,
+                (seed, counts) -> new ListenerGuarantees(seed, counts)::check);
+
+        if (share(LISTENER_SEEDS).count() >= SEEDS_FOR_ALL_VERDICTS) {
+            assertThat(coverage.counted())
+                    .containsKeys("correct", "correct with a lost node", "correct with a sidecar")
+                    .containsKeys("cut off and failed", "cut off and warned");
+        }
     }
 
     /** These cases run whatever the number of seeds. The outcome shows that they are not simply refused. */
@@ -75,12 +95,17 @@ class OrdinaryEditsTest {
     }
 
     private static Coverage assertAllPass(LongStream seeds, LongFunction<EditCase> cases) {
+        return assertAllPass(seeds, cases, (seed, coverage) -> new EditGuarantees(seed, coverage)::check);
+    }
+
+    private static <T> Coverage assertAllPass(
+            LongStream seeds, LongFunction<T> cases, BiFunction<Long, Coverage, Consumer<T>> guarantees) {
         var coverage = new Coverage();
         var failures = new ConcurrentSkipListMap<Long, String>();
         seeds.parallel().forEach(seed -> {
-            EditCase edit = cases.apply(seed);
+            T edit = cases.apply(seed);
             try {
-                new EditGuarantees(seed, coverage).check(edit);
+                guarantees.apply(seed, coverage).accept(edit);
             } catch (RuntimeException e) {
                 failures.put(seed, edit + ": " + e);
             }
