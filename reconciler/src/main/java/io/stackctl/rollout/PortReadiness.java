@@ -15,6 +15,7 @@ import io.stackctl.port.TargetChange;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.SharedNamespaces;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -31,11 +32,18 @@ public final class PortReadiness {
     private PortReadiness() {}
 
     /** Returns the status to record for an agent's report. The agent reports again whenever the task's ports change. */
-    public static Status judge(ClusterState state, Task task, Status report) {
+    public static Status judge(ClusterState state, Task task, Status reported) {
+        Status report = PortsOnDemand.resolve(state, task, reported);
+        if (report.phase() != Phase.RUNNING) {
+            return report;
+        }
         boolean becomesReady = task.phase().compareTo(Phase.RUNNING) < 0;
         ListeningPorts ports = report.activity().ports();
-        if (report.phase() != Phase.RUNNING
-                || (ports.closed().isEmpty() && ports.unreachable().isEmpty())) {
+        Optional<PortLoss> ofOwner = becomesReady ? lossOfOwner(state, task, ports) : Optional.empty();
+        if (ofOwner.isPresent()) {
+            return held(report, ofOwner.get());
+        }
+        if (ports.closed().isEmpty() && ports.unreachable().isEmpty()) {
             return report;
         }
         if (!becomesReady) {
@@ -53,8 +61,19 @@ public final class PortReadiness {
                         .filter(_ -> !sidecarAwaits(state, service))
                         .filter(loss ->
                                 ports.unreachable().contains(loss.port()) || !keepsSidecarsOut(state, service, task)))
-                .map(loss -> withError(report, Phase.STARTING, TaskActivity.PROCESS_STARTED.with(ports), loss))
+                .map(loss -> held(report, loss))
                 .orElse(report);
+    }
+
+    private static Optional<PortLoss> lossOfOwner(ClusterState state, Task task, ListeningPorts ports) {
+        return state.services()
+                .get(task.service())
+                .filter(service -> !SharedNamespaces.of(state.spec(service)).isEmpty()
+                        && service.progress() instanceof Progress.Rolling
+                        && !isRollingBack(state, service))
+                .flatMap(service -> predecessor(
+                                state, state.tasks().of(service.id()).values(), task)
+                        .flatMap(previous -> OwnerPorts.loss(state, service, previous, ports)));
     }
 
     private static Optional<PortLoss> conclusiveLoss(
@@ -207,17 +226,25 @@ public final class PortReadiness {
         Stream<Task> alike = servingPeers(state, service)
                 .filter(peer -> peer.version().equals(task.version()))
                 .filter(peer -> awaited.stream()
-                        .noneMatch(loss ->
-                                peer.status().activity().ports().reachable().contains(loss.port())));
+                        .noneMatch(
+                                loss -> openedAtStart(peer.status().activity().ports(), loss.port())));
         return Stream.concat(Stream.of(task), alike)
                 .flatMap(other -> other.status().runningSince().stream())
                 .min(Comparator.naturalOrder())
                 .map(since -> since.plus(limit));
     }
 
+    /** Nothing records when an unpublished port in the ephemeral range opened. */
+    private static boolean openedAtStart(ListeningPorts ports, int port) {
+        return ports.open().contains(port)
+                ? ports.servesSteadily(port)
+                : ports.reachable().contains(port);
+    }
+
     /** Without a port or a health check, all that can be observed is whether the program exits at once. */
     private static Optional<Instant> exitWaitEnd(ClusterState state, Service service, Task previous, Task task) {
-        boolean observable = task.status().activity().ports().hasFixedPort() || hasHealthCheck(state.spec(task.spec()));
+        boolean observable =
+                !task.status().activity().ports().open().isEmpty() || hasHealthCheck(state.spec(task.spec()));
         if (observable || !previous.occupiesSlot() || !previous.slot().equals(task.slot())) {
             return Optional.empty();
         }
@@ -276,12 +303,24 @@ public final class PortReadiness {
         return new TaskError.Other(loss.description() + "; " + loss.remedy());
     }
 
+    private static Status held(Status report, PortLoss loss) {
+        return withError(
+                report,
+                Phase.STARTING,
+                TaskActivity.PROCESS_STARTED.with(report.activity().ports()),
+                loss);
+    }
+
     private static Status withError(Status report, Phase phase, TaskActivity activity, PortLoss loss) {
+        return rewritten(report, phase, activity, Optional.of(error(loss)));
+    }
+
+    static Status rewritten(Status report, Phase phase, TaskActivity activity, Optional<TaskError> error) {
         return new Status(
                 phase,
                 report.at(),
                 activity,
-                Optional.of(error(loss)),
+                error,
                 report.exitCode(),
                 report.container(),
                 Optional.empty(),

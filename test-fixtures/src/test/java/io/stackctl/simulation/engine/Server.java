@@ -113,11 +113,11 @@ final class Server {
                 portCheck.check(task, routedPorts(applied), this::sockets, Duration.between(Instant.EPOCH, world.now));
         result.recheckDelay().ifPresent(this::checkAfter);
         boolean becomesReady = container.phase == Phase.STARTING && (hasHealthCheck || result.ready());
-        boolean hasNewPorts =
-                container.phase == Phase.RUNNING && !result.ports().equals(container.reportedPorts);
+        boolean hasNewPorts = (container.phase == Phase.RUNNING || container.phase == Phase.STARTING)
+                && !result.ports().equals(container.reportedPorts);
         if (becomesReady || hasNewPorts) {
             container.reportedPorts = result.ports();
-            agent.become(key, container, Phase.RUNNING);
+            agent.become(key, container, becomesReady ? Phase.RUNNING : container.phase);
         }
     }
 

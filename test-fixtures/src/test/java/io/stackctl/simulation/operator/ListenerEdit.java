@@ -69,7 +69,8 @@ public record ListenerEdit(
         HIGH("41000"),
         LOOPBACK(Images.LOOPBACK + DEBUG_PORT),
         ON_DEMAND(Images.ON_DEMAND + DEBUG_PORT),
-        PUBLISHED_ON_DEMAND(Images.ON_DEMAND + DEBUG_PORT);
+        PUBLISHED_ON_DEMAND(Images.ON_DEMAND + DEBUG_PORT),
+        PUBLISHED_UNUSED("");
 
         private final String listener;
 
@@ -77,13 +78,13 @@ public record ListenerEdit(
             this.listener = listener;
         }
 
-        /** Someone has opened it in the old tasks, and nobody does in the new ones. */
+        /** Someone opens it in each task, long after its start. */
         boolean opensOnDemand() {
             return this == ON_DEMAND || this == PUBLISHED_ON_DEMAND;
         }
 
         boolean isReachable() {
-            return this != NONE && this != LOOPBACK;
+            return this != NONE && this != LOOPBACK && this != PUBLISHED_UNUSED;
         }
     }
 
@@ -114,9 +115,8 @@ public record ListenerEdit(
                 published,
                 random.nextBoolean(),
                 random.nextInt(3) == 0 ? Fate.KEPT : pick(random, Fate.values()),
-                // A task is meant to open one of its published ports at its start.
-                extra == Extra.PUBLISHED_ON_DEMAND && !published ? Extra.ON_DEMAND : extra,
-                extra.opensOnDemand() || random.nextBoolean(),
+                extra,
+                random.nextBoolean(),
                 random.nextInt(3) == 0 ? Optional.of(loss) : Optional.empty());
     }
 
@@ -142,7 +142,7 @@ public record ListenerEdit(
         if (published) {
             ports.add(publish(PUBLISHED_PORT, edited && fate == Fate.MOVED ? MOVED_PORT : port));
         }
-        if (extra == Extra.PUBLISHED_ON_DEMAND) {
+        if (extra == Extra.PUBLISHED_ON_DEMAND || extra == Extra.PUBLISHED_UNUSED) {
             ports.add(publish(DEBUG_PORT, DEBUG_PORT));
         }
         ServiceSpec spec = ServiceSpecCopy.of(settings()).ports(ports).build();
@@ -175,10 +175,21 @@ public record ListenerEdit(
     }
 
     private ServiceSpec settings() {
-        ServiceSpec spec = SpecFields.with(baseline.spec(), "pace.progressDeadline", PROGRESS_DEADLINE);
+        ServiceSpec spec = SpecFields.with(baseline.spec(), "pace.progressDeadline", progressDeadline());
+        if (extra.opensOnDemand() && !dropsExtra) {
+            // The port then opens in the first new task before the last one starts.
+            spec = SpecFields.with(spec, "update.delay", Images.DEMAND_DELAY.dividedBy(2));
+        }
         return layout == Layout.SIDECAR_AND_OVERLAPPING_OWNERS
                 ? EditCase.apply(spec, EditCase.parse("update.order START_FIRST"))
                 : spec;
+    }
+
+    /** A first published port that opens within the deadline cannot be told from that of a slow server. */
+    private Duration progressDeadline() {
+        return extra == Extra.PUBLISHED_ON_DEMAND && !published
+                ? Images.DEMAND_DELAY.minusSeconds(10)
+                : PROGRESS_DEADLINE;
     }
 
     private ServiceSpec withProgram(ServiceSpec spec, boolean edited) {

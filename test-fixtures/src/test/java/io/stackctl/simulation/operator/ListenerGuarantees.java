@@ -96,9 +96,7 @@ public final class ListenerGuarantees {
     private static boolean isConclusive(ListenerEdit edit) {
         boolean unreachable = edit.fate() == Fate.LOOPBACK || edit.fate() == Fate.IPV6_ONLY;
         boolean anotherRemains = edit.extra().isReachable() && !edit.dropsExtra();
-        // The published port belongs to the owner, which shows nothing unless it is replaced, and then joined.
-        boolean isAttributed = edit.layout() == Layout.OWN_NAMESPACE || edit.layout() == Layout.SIDECAR_AND_NEW_OWNER;
-        return (edit.published() && isAttributed) || (unreachable && !anotherRemains);
+        return edit.published() || (unreachable && !anotherRemains);
     }
 
     private static Duration neededTime(ListenerEdit edit, ObservedRollout deploy) {
@@ -122,7 +120,7 @@ public final class ListenerGuarantees {
     }
 
     private static boolean lacksFormerPort(ListenerEdit edit) {
-        return edit.extra().isReachable() && edit.dropsExtra();
+        return edit.extra().isReachable() && (edit.dropsExtra() || edit.extra().opensOnDemand());
     }
 
     private static Duration recovery(ListenerEdit edit) {

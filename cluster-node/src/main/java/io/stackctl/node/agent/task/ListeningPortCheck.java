@@ -81,6 +81,11 @@ public final class ListeningPortCheck {
             return new Result(true, true, Optional.empty(), recheckDelay, ports);
         }
 
+        /** Whether the task runs without any listener, as a worker does whose published port opens on demand. */
+        boolean mayBeWorker() {
+            return ready && ports.reachable().isEmpty() && ports.unreachable().isEmpty();
+        }
+
         /** Whether the task needs no particular port, and has not been seen to listen on any. */
         boolean awaitsAnyPort() {
             return ready && !ports.hasFixedPort();
@@ -171,7 +176,10 @@ public final class ListeningPortCheck {
                         .filter(port -> !isInRange(ports, port) || port.equals(Collections.min(ports)))
                         .toList(),
                 List.copyOf(found.unreachable()),
-                Stream.concat(history.unsteady().stream(), unpublished.stream().filter(ListeningPorts::isEphemeral))
+                Stream.concat(
+                                history.unsteady().stream(),
+                                unpublished.stream()
+                                        .filter(port -> ListeningPorts.isEphemeral(port) || history.cameLate(port)))
                         .toList(),
                 // A client's socket, such as a resolver's, differs from a server's only by its ephemeral port.
                 found.udp().stream()
@@ -210,8 +218,11 @@ public final class ListeningPortCheck {
 
     /** A task that joins another's network namespace is reached by that one's name. */
     private static boolean isReachableByName(TaskAssignment task) {
-        boolean joinsNetwork = SharedNamespaces.of(task.spec()).containsKey(SharedNamespaces.Kind.NETWORK);
-        return (joinsNetwork || !task.addresses().isEmpty()) && SlotHealth.isLongRunning(task.spec());
+        return (joinsNetwork(task) || !task.addresses().isEmpty()) && SlotHealth.isLongRunning(task.spec());
+    }
+
+    private static boolean joinsNetwork(TaskAssignment task) {
+        return SharedNamespaces.of(task.spec()).containsKey(SharedNamespaces.Kind.NETWORK);
     }
 
     /**
@@ -237,9 +248,10 @@ public final class ListeningPortCheck {
 
     private static Optional<Duration> searchInterval(TaskAssignment task, ListeningPorts observed, Duration waited) {
         if (waited.compareTo(DISCOVERY_TIME) >= 0) {
-            // The leader may hold such a task until it opens a port.
-            boolean mayBeHeld = observed.reachable().isEmpty()
-                    && !observed.unreachable().isEmpty()
+            // The leader may hold such a task until it opens a port, or a sidecar until its owner's port opens.
+            boolean isCutOff =
+                    observed.reachable().isEmpty() && !observed.unreachable().isEmpty();
+            boolean mayBeHeld = (isCutOff || joinsNetwork(task))
                     && waited.compareTo(task.spec().pace().progressDeadline()) < 0;
             return mayBeHeld ? Optional.of(pollInterval(waited)) : Optional.empty();
         }

@@ -19,6 +19,10 @@ final class PortHistory {
 
     private Optional<Duration> startupEnd = Optional.empty();
 
+    private final Set<Integer> earlyUnpublished = new TreeSet<>();
+    private Optional<Duration> unpublishedStartupEnd = Optional.empty();
+    private boolean unpublishedStartupIsOver;
+
     /** {@code startupLimit} is how long the program may take to open its first port. */
     void record(Set<Integer> published, Set<Integer> listening, Duration uptime, Duration startupLimit) {
         Duration end = startupEnd.orElse(uptime.plus(startupLimit));
@@ -38,6 +42,25 @@ final class PortHistory {
         boolean openedFirstPort = !hadPort && !opened.isEmpty() && !isLate;
         startupEnd = Optional.of(openedFirstPort ? uptime.plus(Thresholds.LISTEN_WAIT) : end);
         List.of(opened, unsteady, seenClosed).forEach(ports -> ports.retainAll(published));
+        recordUnpublished(listening, uptime, openedFirstPort);
+    }
+
+    /** Checks are far apart, so a port is known to be late only if a check after the startup did not find it. */
+    private void recordUnpublished(Set<Integer> listening, Duration uptime, boolean openedFirstPort) {
+        if (openedFirstPort || unpublishedStartupEnd.isEmpty()) {
+            unpublishedStartupEnd = Optional.of(uptime.plus(Thresholds.LISTEN_WAIT));
+            unpublishedStartupIsOver = false;
+        }
+        if (!unpublishedStartupIsOver) {
+            earlyUnpublished.clear();
+            earlyUnpublished.addAll(listening);
+            unpublishedStartupIsOver = uptime.compareTo(unpublishedStartupEnd.orElseThrow()) > 0;
+        }
+    }
+
+    /** Whether a port that is open but not published came after the startup. */
+    boolean cameLate(int unpublishedPort) {
+        return !earlyUnpublished.contains(unpublishedPort);
     }
 
     /** Takes over what was reported before the daemon restarted. */

@@ -29,6 +29,7 @@ final class RunningContainerCheck {
     private final StaleImageCheck staleImageCheck;
     private final FailedCheckReports failedChecks;
     private Optional<Duration> hookFailedAt = Optional.empty();
+    private Optional<String> portWarning = Optional.empty();
 
     RunningContainerCheck(
             TaskRunnerContext context,
@@ -171,8 +172,11 @@ final class RunningContainerCheck {
         }
         // An update may correct the service's ports, even during the check.
         inbox.setWakeOnEveryDesiredState(true);
+        // After a restart of the daemon, only the recorded ports show that.
+        boolean mayHaveWarned = portWarning.isPresent()
+                || (!known.closed().isEmpty() && known.reachable().isEmpty());
         boolean reportsProblem =
-                !healthy && (isStarting() || tracker.status().error().isPresent());
+                !healthy && (isStarting() || tracker.status().error().isPresent() || mayHaveWarned);
         Duration uptime = context.leases().clock().uptime();
         portCheck.resume(known);
         ListeningPortCheck.Result result = ListeningPortCheck.isSandboxed(task, container.runtime())
@@ -182,11 +186,32 @@ final class RunningContainerCheck {
         inbox.setWakeOnEveryDesiredState(!result.ports().closed().isEmpty());
         if (healthy || result.ready() || !isStarting()) {
             markRunning(container, result.ports(), healthy);
+        } else {
+            reportAwaitedPorts(result.ports());
         }
         if (reportsProblem && (result.listening() || result.problem().isPresent())) {
-            tracker.setError(result.problem().map(TaskError.Other::new));
+            reportProblem(result);
         }
         return new NextStep.OnSignal(context.portSearches().recheckDelay(result, uptime));
+    }
+
+    /** The leader ends the wait if it knows that the ports open only on demand. */
+    private void reportAwaitedPorts(ListeningPorts ports) {
+        Status status = tracker.status();
+        TaskActivity activity = TaskActivity.PROCESS_STARTED.with(ports);
+        if (!activity.equals(status.activity())) {
+            tracker.setStatus(Statuses.withMessage(status, now(), activity, status.storedError()));
+        }
+    }
+
+    private void reportProblem(ListeningPortCheck.Result result) {
+        Optional<String> warning = result.problem().filter(_ -> result.mayBeWorker());
+        if (!warning.equals(portWarning)) {
+            portWarning.ifPresent(text -> tracker.setWarning(text, false));
+            portWarning = warning;
+        }
+        warning.ifPresent(text -> tracker.setWarning(text, true));
+        tracker.setError(result.problem().filter(_ -> warning.isEmpty()).map(TaskError.Other::new));
     }
 
     private Set<Integer> routedPorts(TaskAssignment task) {

@@ -76,10 +76,20 @@ class ListeningPortCheckTest {
         bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
         passOnceQueried(AgentLimits.LISTEN_TIMEOUT);
         bench.await("t1", Phase.RUNNING);
-        awaitError("nothing in the container is listening on port 80");
+        Await.until(
+                "the port is only a warning",
+                WorkerFixture.LIMIT,
+                () -> bench.status("t1")
+                        .filter(status -> status.error().isEmpty())
+                        .filter(status ->
+                                status.warnings().contains("nothing in the container is listening on port 80"))
+                        .isPresent());
 
         bench.openPorts = WEB;
-        awaitNoError();
+        Await.until(
+                "the warning ends",
+                WorkerFixture.LIMIT,
+                () -> bench.status("t1").orElseThrow().warnings().isEmpty());
     }
 
     @Test
@@ -268,6 +278,7 @@ class ListeningPortCheckTest {
 
     @Test
     void whatAnEngineThatIsBackCouldNotReportIsReportedAgain() {
+        bench.openPorts = Optional.of(new OpenPorts(Set.of(81), Set.of()));
         bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
         passOnceQueried(AgentLimits.LISTEN_TIMEOUT);
         bench.await("t1", Phase.RUNNING);
