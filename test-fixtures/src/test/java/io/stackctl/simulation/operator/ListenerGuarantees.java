@@ -104,8 +104,8 @@ public final class ListenerGuarantees {
         int batches = Math.ceilDiv(ObservedRollout.running(deploy.before()).size(), update.parallelism());
         Duration perService = REPLACEMENT
                 .plus(deploy.to().pace().drain())
-                .plus(update.delay())
                 .multipliedBy(batches)
+                .plus(update.delay().multipliedBy(batches - 1L))
                 .plus(update.monitor());
         return perService
                 .multipliedBy(services(edit))
