@@ -177,8 +177,8 @@ public record ListenerEdit(
     private ServiceSpec settings() {
         ServiceSpec spec = SpecFields.with(baseline.spec(), "pace.progressDeadline", progressDeadline());
         if (extra.opensOnDemand() && !dropsExtra) {
-            // The port then opens in the first new task before the last one starts.
-            spec = SpecFields.with(spec, "update.delay", Images.DEMAND_DELAY.dividedBy(2));
+            // The port then opens in the first new task before the last one starts. An update delay would hide a wait.
+            spec = SpecFields.with(spec, "pace.drain", Images.DEMAND_DELAY.dividedBy(2));
         }
         return layout == Layout.SIDECAR_AND_OVERLAPPING_OWNERS
                 ? EditCase.apply(spec, EditCase.parse("update.order START_FIRST"))
