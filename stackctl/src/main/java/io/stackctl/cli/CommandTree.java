@@ -1,5 +1,6 @@
 package io.stackctl.cli;
 
+import io.stackctl.cli.framework.AliasAware;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.HelpOption;
@@ -40,6 +41,14 @@ public final class CommandTree {
         return found;
     }
 
+    private static int skipOptions(String[] arguments, int from) {
+        int index = from;
+        while (index < arguments.length && arguments[index].startsWith("-")) {
+            index += OPTIONS_WITH_VALUE.contains(arguments[index]) ? 2 : 1;
+        }
+        return index;
+    }
+
     static CommandLine build(CommandContext context, String... arguments) {
         var root = commandLine(new Stackctl(context));
         root.addMixin("globals", context.globals());
@@ -57,10 +66,7 @@ public final class CommandTree {
 
     private static void addSubcommands(
             CommandLine parent, CommandContext context, List<CommandTreeNode> level, String[] arguments, int from) {
-        int index = from;
-        while (index < arguments.length && arguments[index].startsWith("-")) {
-            index += OPTIONS_WITH_VALUE.contains(arguments[index]) ? 2 : 1;
-        }
+        int index = skipOptions(arguments, from);
         String name = index < arguments.length ? arguments[index] : "";
         boolean known = level.stream().anyMatch(branch -> branch.names().contains(name));
         for (CommandTreeNode branch : level) {
@@ -68,6 +74,9 @@ public final class CommandTree {
                 var child = commandLine(branch.factory().apply(context));
                 if (parent.getCommand() instanceof Stackctl && child.getCommand() instanceof ProjectCommand command) {
                     makeArgumentOptional(child.getCommandSpec(), command);
+                }
+                if (known && child.getCommand() instanceof AliasAware command) {
+                    command.invokedAs(name);
                 }
                 if (known) {
                     addSubcommands(child, context, branch.children(), arguments, index + 1);

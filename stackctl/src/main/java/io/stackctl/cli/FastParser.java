@@ -1,6 +1,7 @@
 package io.stackctl.cli;
 
 import io.stackctl.cli.CommandIndexEntry.Part;
+import io.stackctl.cli.framework.AliasAware;
 import io.stackctl.cli.framework.CommandContext;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -48,6 +49,9 @@ final class FastParser {
         Optional<Callable<?>> command = type.isPresent()
                 ? Optional.of(instantiate(type.get(), context))
                 : CommandTree.findCommand(line).flatMap(branch -> branch.instantiate(context));
+        if (command.orElse(null) instanceof AliasAware aware) {
+            aware.invokedAs(line[entry.get().nameArgumentCount() - 1]);
+        }
         return command.filter(
                 instance -> new FastParser(instance, context, entry.get().parts()).parse(rest));
     }

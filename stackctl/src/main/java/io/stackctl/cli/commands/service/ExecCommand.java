@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl exec -i demo_db psql -U app < dump.sql",
             "",
             "Without -i or -T, stdin is left unread.",
-            "For a service, the first running task is used or, if there is none, a task that is not healthy yet.",
+            "For a service, the first running task is used or, if there is none, a task that is not healthy yet. "
+                    + "During a project's rollout, a started task of the new version comes first.",
             "Specify a task by its name in stackctl ps, its container name in docker ps, or its ID.",
             "stackctl exits with the command's exit code. If stackctl is interrupted or loses its "
                     + "connection, the command receives SIGHUP."

@@ -4,10 +4,12 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
 import io.stackctl.diagnostic.Suggestion;
 import io.stackctl.identity.ComposeIdentity;
 import io.stackctl.report.ServiceState;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,11 +43,21 @@ public final class RunningTask {
         }
         return candidates.stream()
                 .filter(task -> task.phase().started())
-                .min(Comparator.comparing((Task task) -> task.phase() != Phase.RUNNING)
+                .min(Comparator.comparing((Task task) -> service.filter(state -> isBeingReplaced(state, task))
+                                .isPresent())
+                        .thenComparing(task -> task.phase() != Phase.RUNNING)
+                        .thenComparing(Task::isTerminating)
                         .thenComparing(Task::slot)
                         .thenComparing(Task::creationOrder, Comparator.reverseOrder()))
                 .orElseThrow(() -> CommandException.error(
                         name + " has no running container; to see why, run: stackctl service ps --no-trunc SERVICE"));
+    }
+
+    /** After {@code up -d}, a project's command must reach the new version, even if only the old one is healthy yet. */
+    private static boolean isBeingReplaced(ServiceState service, Task task) {
+        return ProjectLifecycle.applies(service.spec())
+                && service.service().progress() instanceof Progress.Rolling
+                && !task.version().equals(service.service().version());
     }
 
     /** Finds tasks by name or, if none has that name, by a unique ID prefix. */

@@ -10,6 +10,7 @@ import io.stackctl.cli.client.connection.ClassPreloading;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.PreparedDeploy;
 import io.stackctl.cli.compose.StackInput;
+import io.stackctl.cli.framework.AliasAware;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -23,6 +24,7 @@ import io.stackctl.cli.progress.ProgressPrinters;
 import io.stackctl.cli.transfer.TransferSteps;
 import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
+import io.stackctl.cli.wait.StartWait;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.StackRevision;
@@ -62,13 +64,15 @@ import picocli.CommandLine.Parameters;
                     + "fails the deploy, and a timeout above 10m stretches the progress deadline in proportion.",
             "If the deploy would lose data or a setting, it shows that first and pauses for 10 seconds, in which Ctrl-C "
                     + "changes nothing. It does not pause without a terminal, in CI, or with --detach or --plan.",
+            "Unlike deploy --detach, 'up -d --project' waits until the new containers have started, as Compose does. "
+                    + "If they do not start, it warns and exits with code 0.",
             "--lock-wait also limits the wait for the pre-deploy commands of an earlier deploy.",
             "Exit codes: 0 converged, or the canary is serving; 3 rolled back; 4 failed and not rolled "
                     + "back; 5 timed out; 6 tasks cannot be placed; 7 stack locked, plan stale or deploy "
                     + "superseded; 130 interrupted.",
             "After exit code 5 or 130, the rollout continues in the cluster."
         })
-public final class DeployCommand implements Callable<Integer>, ProjectCommand, GroupedOptions {
+public final class DeployCommand implements Callable<Integer>, ProjectCommand, GroupedOptions, AliasAware {
     private static final Duration LOSS_PAUSE = Duration.ofSeconds(10);
 
     private final CommandContext context;
@@ -136,6 +140,8 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
     @Mixin
     private final ReportOption report = new ReportOption();
 
+    private boolean invokedAsUp;
+
     public DeployCommand(CommandContext context) {
         this.context = context;
     }
@@ -146,6 +152,11 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
      */
     StackInput input() {
         return input;
+    }
+
+    @Override
+    public void invokedAs(String name) {
+        invokedAsUp = name.equals("up");
     }
 
     @Override
@@ -195,7 +206,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         try (var client = context.connect()) {
             // Builds come before the lock, so that other deploys do not wait for them.
             var built = buildAndUpload(client, prepared, printer);
-            return deployUnderLock(client, built, printer).number();
+            return deploy(client, built, printer).number();
         } catch (ClusterException | CommandException refused) {
             printer.onFinished(Optional.ofNullable(refused.getMessage()));
             throw refused instanceof ClusterException clusterFailure
@@ -227,30 +238,42 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         }
     }
 
-    private ExitCode deployUnderLock(ClusterClient client, PreparedDeploy prepared, ProgressPrinter printer)
-            throws Exception {
-        var request = prepared.request();
+    private ExitCode deploy(ClusterClient client, PreparedDeploy prepared, ProgressPrinter printer) throws Exception {
+        var awaited = new AwaitedStack(stack);
+        List<String> skipped = prepared.request().settings().skippedServices();
+        DeployResult deployed;
         try (var lock = lock(client, printer)) {
-            prepared.checkSkippedServices(client);
-            requireStandbySupport(client, request.stack());
-            DeployBackups.warnOfMissingRepositories(context, client, request.stack());
-            var deployed = pausesBeforeLosses()
-                    ? applyAfterShowingLosses(client, request, lock, printer)
-                    : apply(client, request, lock, printer);
-            prepared.honoredKeyNotes(deployed.steps()).forEach(context::printNotice);
-            printResult(deployed);
-            DataLossText.print(deployed.dataLoss(), context, wait, printer);
-            var awaited = new AwaitedStack(stack);
-            if (wait.detach) {
-                if (deployed.changed() && context.terminal().errIsTerminal() && !wait.suppressesTextProgress()) {
-                    context.printNotice("Follow the rollout with: " + awaited.followCommand());
-                }
-                return ExitCode.SUCCESS;
+            deployed = deployUnderLock(client, prepared, lock, printer);
+            if (!wait.detach) {
+                return new DeployWait(context, client, awaited, deployed.expectation(), printer, wait.rolloutTimeout())
+                        .ignoring(skipped)
+                        .run();
             }
-            return new DeployWait(context, client, awaited, deployed.expectation(), printer, wait.rolloutTimeout())
-                    .ignoring(request.settings().skippedServices())
-                    .run();
         }
+        // A detached deploy waits without the lock, so that it never makes the next one fail.
+        if (invokedAsUp && input.isProject()) {
+            new StartWait(context, client, awaited, deployed.expectation(), printer, wait)
+                    .ignoring(skipped)
+                    .run();
+        } else if (deployed.changed() && context.terminal().errIsTerminal() && !wait.suppressesTextProgress()) {
+            context.printNotice("Follow the rollout with: " + awaited.followCommand());
+        }
+        return ExitCode.SUCCESS;
+    }
+
+    private DeployResult deployUnderLock(
+            ClusterClient client, PreparedDeploy prepared, StackLock lock, ProgressPrinter printer) throws Exception {
+        var request = prepared.request();
+        prepared.checkSkippedServices(client);
+        requireStandbySupport(client, request.stack());
+        DeployBackups.warnOfMissingRepositories(context, client, request.stack());
+        var deployed = pausesBeforeLosses()
+                ? applyAfterShowingLosses(client, request, lock, printer)
+                : apply(client, request, lock, printer);
+        prepared.honoredKeyNotes(deployed.steps()).forEach(context::printNotice);
+        printResult(deployed);
+        DataLossText.print(deployed.dataLoss(), context, wait, printer);
+        return deployed;
     }
 
     /** Whoever passes {@code --plan} has already seen the losses in that plan. */

@@ -5,11 +5,17 @@ import static io.stackctl.cli.Samples.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.cli.Samples;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Revision;
 import io.stackctl.report.ServiceState;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a service or task name resolves to a running container. */
@@ -31,6 +37,25 @@ class RunningTaskTest {
         assertThat(found("demo_web")).isEqualTo("second");
         assertThat(found("sid-web")).isEqualTo("second");
         assertThat(found("demo_web.3")).isEqualTo("third");
+    }
+
+    @Test
+    void aProjectsRolloutPrefersTheNewVersionToAHealthyTask() throws CommandException {
+        var rolling = new Progress.Rolling(
+                Progress.Direction.FORWARD, Samples.START, new Birth(new Revision(100), 0), Optional.empty(), 2);
+        var stack = service("web")
+                .version(2)
+                .progress(rolling)
+                .task(task(1, Phase.RUNNING).id("old"))
+                .task(task(2, Phase.STARTING).version(2).id("new"))
+                .build();
+        var project = new ServiceState(
+                stack.service(),
+                ProjectLifecycle.withLifecycleLabel(stack.spec(), false),
+                stack.tasks(),
+                stack.stackName());
+        assertThat(RunningTask.find(List.of(project), "demo_web").id().value()).isEqualTo("new");
+        assertThat(RunningTask.find(List.of(stack), "demo_web").id().value()).isEqualTo("old");
     }
 
     @Test

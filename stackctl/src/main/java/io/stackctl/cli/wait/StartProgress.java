@@ -1,0 +1,128 @@
+package io.stackctl.cli.wait;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.plan.Effect;
+import io.stackctl.plan.PlanStep;
+import io.stackctl.report.Expectation;
+import io.stackctl.report.ServiceState;
+import io.stackctl.report.SlotView;
+import io.stackctl.report.StackStatus;
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.spec.project.ProjectLifecycle;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Whether the containers of a deploy have started, in the sense of {@code docker compose up -d}: a container need not be
+ * healthy, and need not complete, unless another service depends on that.
+ *
+ * @param skipped the full names of the services that a partial deploy left as they were
+ */
+record StartProgress(StackStatus status, Expectation expected, List<String> skipped) {
+    /** {@code release} is the revision that the deploy created. */
+    boolean isComplete(StackRevision release) {
+        return status.services().stream().noneMatch(StartProgress::isRunningPreDeploy)
+                && hasAppliedSpecs(release)
+                && awaitedServices().allMatch(this::hasStarted);
+    }
+
+    /** A service whose rollout will start no further container by itself. */
+    Optional<ServiceState> pausedService() {
+        return awaitedServices()
+                .filter(service -> service.service().progress() instanceof Progress.Paused)
+                .filter(service -> service.service().canary().isEmpty())
+                .findFirst();
+    }
+
+    /** A service whose rollout has waited that long for a health check that Compose would not wait for. */
+    Optional<ServiceState> unhealthyFor(Duration time) {
+        return awaitedServices()
+                .filter(service -> !mustBeHealthy(service) && !ProjectLifecycle.isOneShot(service.spec()))
+                .filter(service -> service.tasks().stream()
+                        .filter(task -> task.phase() == Phase.STARTING && isUpToDate(service, task))
+                        .anyMatch(task -> task.status().at().plus(time).isBefore(status.at())))
+                .findFirst();
+    }
+
+    private static boolean isRunningPreDeploy(ServiceState service) {
+        return service.service().preDeploy() && isRolling(service);
+    }
+
+    /** Until just after the pre-deploy commands, services keep their old specs and look settled, or do not exist. */
+    boolean hasAppliedSpecs(StackRevision release) {
+        List<SpecKey> applied = status.services().stream()
+                .map(service -> service.service().spec())
+                .toList();
+        return release.services().entrySet().stream()
+                .filter(service -> isChanged(status.name() + "_" + service.getKey()))
+                .allMatch(service -> applied.contains(service.getValue()));
+    }
+
+    private boolean isChanged(String service) {
+        return expected.changes(service) && !skipped.contains(service);
+    }
+
+    /** Includes an unchanged service that an earlier deploy is still rolling out. */
+    private Stream<ServiceState> awaitedServices() {
+        return status.services().stream()
+                .filter(service ->
+                        !service.service().preDeploy() && !service.service().removing())
+                .filter(service -> service.spec().schedule().isEmpty() && !skipped.contains(service.name()))
+                .filter(service -> expected.changes(service.name()) || isRolling(service));
+    }
+
+    private boolean hasStarted(ServiceState service) {
+        return !service.service().stopped()
+                && SlotView.of(status, service).stream()
+                        .allMatch(slot -> slot.task()
+                                .filter(task -> isUpToDate(service, task) && hasStarted(service, task))
+                                .isPresent());
+    }
+
+    private boolean hasStarted(ServiceState service, Task task) {
+        if (task.phase() == Phase.COMPLETE || task.awaitsNextRun(status.at())) {
+            return !isAboutToRunAgain(service, task);
+        }
+        if (ProjectLifecycle.isOneShot(service.spec()) || !task.occupiesSlot()) {
+            return false;
+        }
+        return mustBeHealthy(service)
+                ? task.phase() == Phase.RUNNING
+                : task.phase().started();
+    }
+
+    /** A project's rollout repeats the tasks that ended before it began. */
+    private static boolean isAboutToRunAgain(ServiceState service, Task task) {
+        return service.service().progress() instanceof Progress.Rolling rolling
+                && !task.alive()
+                && task.status().at().isBefore(rolling.startedAt());
+    }
+
+    private boolean isUpToDate(ServiceState service, Task task) {
+        return task.version().equals(service.service().version())
+                || service.service().progress() instanceof Progress.Settled
+                || expected.stepsOf(service.name()).anyMatch(StartProgress::keepsTasks);
+    }
+
+    private static boolean keepsTasks(PlanStep step) {
+        return step instanceof PlanStep.Change change
+                && (change.effect() instanceof Effect.InPlace || change.effect() instanceof Effect.Scaled);
+    }
+
+    private boolean mustBeHealthy(ServiceState dependency) {
+        return status.services().stream()
+                .filter(service -> !skipped.contains(service.name()))
+                .flatMap(service -> service.spec().dependencies().stream())
+                .anyMatch(dependencies -> dependencies.on().get(dependency.shortName()) == Condition.HEALTHY);
+    }
+
+    private static boolean isRolling(ServiceState service) {
+        return service.service().progress() instanceof Progress.Rolling;
+    }
+}
