@@ -12,6 +12,7 @@ import io.stackctl.node.store.LogFormat;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
+import io.stackctl.spec.ContainerSpec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -169,6 +170,45 @@ class ProjectServicesTest {
         }
         run(0, UP + " --service tool");
         assertThat(services()).contains("tool,app:1,1/1");
+    }
+
+    private ContainerSpec container(String fullName) {
+        return cluster.state()
+                .spec(Lookup.serviceByName(cluster.state(), fullName).orElseThrow())
+                .container();
+    }
+
+    @Test
+    void runWarnsOfAnotherTagAndItsAdviceRunsTheFileWithoutDeploying() throws IOException {
+        write("services: {web: {<<: *app, environment: [V=$TAG], configs: [motd]}}\nconfigs: {motd: {content: hello}}");
+        variables.put("TAG", "1");
+        run(0, UP);
+        Service before = service("web");
+        assertThat(run(0, "run -d web").err()).isEmpty();
+        variables.remove("TAG");
+        String options = "run -d --env-file " + Files.writeString(directory.resolve("next"), "TAG=2\n") + " -c "
+                + variables.remove("COMPOSE_FILE");
+
+        assertThat(run(0, options + " --name old web migrate").err())
+                .contains("names app:2", "stackctl " + options + " --name old --build web migrate");
+        assertThat(container("old").image()).isEqualTo("app:1");
+
+        run(0, options + " --name new --build web migrate");
+        assertThat(container("new").image()).startsWith("app:2");
+        assertThat(container("new").command().environment()).contains("V=2");
+        assertThat(container("new").configs()).isEqualTo(container("shop_web").configs());
+        assertThat(service("web").spec()).isEqualTo(before.spec());
+        assertThat(history()).hasSize(1);
+    }
+
+    @Test
+    void runWorksWithAnUnreadableFileUnlessItMustBuild() throws IOException {
+        run(0, UP);
+        write("services: {web: {image: '${MISSING:?}'}}");
+        assertThat(run(0, "run -d shop_web").err()).contains("cannot be read");
+        assertThat(run(1, "run -d --build shop_web").err()).contains("MISSING");
+        assertThat(run(1, "run -d -c - web").err()).contains("not stdin");
+        assertThat(run(1, "run -d --build app:1").err()).contains("no such service");
     }
 
     private List<Problem> problems() {

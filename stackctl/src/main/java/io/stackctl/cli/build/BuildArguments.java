@@ -74,6 +74,11 @@ final class BuildArguments {
         return Map.copyOf(variables);
     }
 
+    static boolean isSecret(String name, String value) {
+        return SENSITIVE.matcher(name).matches()
+                || URL_WITH_PASSWORD.matcher(value).find();
+    }
+
     private void argument(String name, String value) {
         boolean password = URL_WITH_PASSWORD.matcher(value).find()
                 && name.matches("(?i)(?!(DOCKER|BUILDX|BUILDKIT|LD|DYLD)_|PATH$|HOME$)\\w+");

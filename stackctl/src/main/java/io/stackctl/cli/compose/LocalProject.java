@@ -20,21 +20,29 @@ public final class LocalProject {
 
     /** Returns the name of the project's stack; empty if there is no project. */
     public static Optional<String> stack(CommandContext context) throws CommandException {
-        return input(context).projectName();
+        return stack(context, new FileSelection());
     }
 
-    private static ComposeInput input(CommandContext context) {
-        return new ComposeInput(context, new ComposeFileOption(), Reading.PROJECT);
+    public static Optional<String> stack(CommandContext context, FileSelection files) throws CommandException {
+        return input(context, files).projectName();
+    }
+
+    static boolean isNamed(CommandContext context, FileSelection files, String stack) {
+        return input(context, files).isProjectNamed(stack);
+    }
+
+    private static ComposeInput input(CommandContext context, FileSelection files) {
+        return new ComposeInput(context, files.applyTo(new ComposeFileOption()), Reading.PROJECT);
     }
 
     /** Returns the short names of the services in the project's files, including those of inactive profiles. */
-    public static Set<String> serviceNames(CommandContext context) {
-        return input(context).serviceProfiles().keySet();
+    public static Set<String> serviceNames(CommandContext context, FileSelection files) {
+        return input(context, files).serviceProfiles().keySet();
     }
 
     /** Returns the short names of the services of inactive profiles; none unless {@code stack} is the project's. */
     public static Set<String> inactiveServices(CommandContext context, String stack) {
-        var input = input(context);
+        var input = input(context, new FileSelection());
         if (!input.isProjectNamed(stack)) {
             return Set.of();
         }
@@ -45,7 +53,11 @@ public final class LocalProject {
 
     /** Returns the variables of the shell and the project's env files. */
     public static Map<String, String> variables(CommandContext context) {
-        return input(context).variables();
+        return variables(context, new FileSelection());
+    }
+
+    public static Map<String, String> variables(CommandContext context, FileSelection files) {
+        return input(context, files).variables();
     }
 
     /** Fails unless the cluster has the project's stack, so that a service of the same name is not used in its place. */
@@ -65,13 +77,18 @@ public final class LocalProject {
      */
     public static String service(CommandContext context, ClusterClient client, String name)
             throws ClusterException, InterruptedException {
-        return resolve(context, client, name, false);
+        return service(context, new FileSelection(), client, name);
+    }
+
+    public static String service(CommandContext context, FileSelection files, ClusterClient client, String name)
+            throws ClusterException, InterruptedException {
+        return resolve(context, files, client, name, false);
     }
 
     /** Like {@link #service}, for commands that also accept stacks. The name of a stack is returned unchanged too. */
     public static String stackOrService(CommandContext context, ClusterClient client, String name)
             throws ClusterException, InterruptedException {
-        return resolve(context, client, name, true);
+        return resolve(context, new FileSelection(), client, name, true);
     }
 
     /** Applies {@link #stackOrService} to each name. */
@@ -84,9 +101,10 @@ public final class LocalProject {
         return resolved;
     }
 
-    private static String resolve(CommandContext context, ClusterClient client, String name, boolean acceptsStacks)
+    private static String resolve(
+            CommandContext context, FileSelection files, ClusterClient client, String name, boolean acceptsStacks)
             throws ClusterException, InterruptedException {
-        var fullName = expand(context, client, name);
+        var fullName = expand(context, files, client, name);
         if (fullName.isEmpty()) {
             return name;
         }
@@ -110,9 +128,15 @@ public final class LocalProject {
      */
     public static Optional<String> expand(CommandContext context, ClusterClient client, String name)
             throws ClusterException, InterruptedException {
+        return expand(context, new FileSelection(), client, name);
+    }
+
+    private static Optional<String> expand(
+            CommandContext context, FileSelection files, ClusterClient client, String name)
+            throws ClusterException, InterruptedException {
         Optional<String> stack;
         try {
-            stack = stack(context);
+            stack = stack(context, files);
         } catch (CommandException _) {
             // A broken compose file in the working directory or a parent must not affect commands that name their
             // target in full.

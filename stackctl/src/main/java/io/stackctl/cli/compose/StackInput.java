@@ -3,6 +3,7 @@ package io.stackctl.cli.compose;
 import io.stackctl.cli.binds.DeployedBinds;
 import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.binds.ProjectOrigin;
+import io.stackctl.cli.build.BuildFingerprint;
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ManagerFormats;
@@ -19,6 +20,7 @@ import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.convert.FileContent;
+import io.stackctl.report.ServiceState;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.SecretSpec;
@@ -90,10 +92,23 @@ public final class StackInput {
     }
 
     /** Returns the input of {@code --project}, with a {@code --service} for each name. */
-    public static StackInput ofProjectServices(List<String> services, boolean withDependencies) {
+    public static StackInput ofProjectServices(FileSelection files, List<String> services, boolean withDependencies) {
         var input = new StackInput();
+        files.applyTo(input.compose);
         input.project.enable();
         input.selection.set(services, withDependencies);
+        return input;
+    }
+
+    /** Returns the input that builds only this service, and reads the files in the way in which it was deployed. */
+    public static StackInput ofDeployedService(FileSelection files, ServiceState service) {
+        var input = new StackInput();
+        files.applyTo(input.compose);
+        if (ServiceInFile.isOfProject(service)) {
+            input.project.enable();
+        }
+        input.enableBuilds();
+        input.selection.set(List.of(service.shortName()), false);
         return input;
     }
 
@@ -153,7 +168,10 @@ public final class StackInput {
             wholeStack = withProjectLabels(
                     wholeStack, file, Path.of(files.fileNames().getFirst()), target.format());
         }
-        var spec = selection.apply(wholeStack);
+        var selected = selection.apply(wholeStack);
+        var spec = isProject() && Feature.PROJECT_LABELS.existsIn(target.format())
+                ? BuildFingerprint.label(selected, wholeStack, file)
+                : selected;
         var secrets = contents(converted.secrets());
         var secretValues = List.copyOf(secrets.values());
         secrets.keySet().retainAll(spec.secrets().stream().map(SecretSpec::name).toList());

@@ -3,7 +3,9 @@ package io.stackctl.cli.commands.service;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.compose.FileSelection;
 import io.stackctl.cli.compose.LocalProject;
+import io.stackctl.cli.compose.ServiceInFile;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -16,6 +18,7 @@ import io.stackctl.report.ServiceState;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.project.RunAttachment;
 import java.util.List;
@@ -37,6 +40,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl run demo_web ./migrate --to latest",
+            "  stackctl run --build web ./migrate",
             "  stackctl run -e LEVEL=debug demo_web",
             "  stackctl run -it demo_web sh",
             "  stackctl run -i demo_db psql -h db < dump.sql",
@@ -44,6 +48,7 @@ import picocli.CommandLine.Parameters;
             "",
             "The container uses the service's image, networks, secrets, configs, volumes and limits, and "
                     + "runs on any suitable node.",
+            "These are the deployed settings; run warns if the compose file would give another image, and --build uses the file.",
             "If the service has a local volume, it runs on the node of the service's first replica.",
             "stackctl passes on redirected input, output and signals, and exits with the command's exit code.",
             "In a project, dependencies are started first, and a service's short name implies -i, and -t at a terminal.",
@@ -85,6 +90,16 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     @Option(names = "--no-deps", description = "Do not start or wait for the dependencies of a project's service")
     private boolean noDependencies;
 
+    @Option(
+            names = "--build",
+            description =
+                    "Use the image and settings of the compose file, and build the image if it has a build section; "
+                            + "the deployed service does not change")
+    private boolean build;
+
+    @Mixin
+    private final FileSelection files = new FileSelection();
+
     @Mixin
     private final StreamOptions streamOptions = new StreamOptions();
 
@@ -109,26 +124,62 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
 
     @Override
     public Integer call() throws Exception {
+        files.requireRegularFiles();
         try (var client = context.connect()) {
             boolean bare = BARE_NAME.matcher(source).matches();
-            String serviceName = bare ? LocalProject.service(context, client, source) : source;
+            String serviceName = bare ? LocalProject.service(context, files, client, source) : source;
             Optional<ServiceState> service = find(client, serviceName);
             Optional<RunTemplate> template =
-                    bare ? RunTemplate.find(context, client, source, service) : Optional.empty();
+                    bare ? RunTemplate.find(context, files, client, source, service) : Optional.empty();
             inProject = template.isPresent() || !serviceName.equals(source);
             Optional<ProcessStreams> streams = detach
                     ? Optional.empty()
                     : Optional.of(streamOptions.resolve(
                             context.terminal(), inProject ? StreamOptions.Form.PROJECT_RUN : StreamOptions.Form.RUN));
-            if (template.isPresent()) {
-                service = Optional.of(deploy(client, template.get()));
-            } else if (service.isPresent()) {
-                startDependencies(client, service.get());
-            } else {
-                rejectMistypedServiceName(client);
-            }
-            return streams.isPresent() ? runAttached(client, service, streams.get()) : runDetached(client, service);
+            Optional<ServiceSpec> base = template.isPresent()
+                    ? Optional.of(deploy(client, template.get()).spec())
+                    : prepare(client, service);
+            return streams.isPresent() ? runAttached(client, base, streams.get()) : runDetached(client, base);
         }
+    }
+
+    /** Returns the spec from which the task is derived; empty to run an image. */
+    private Optional<ServiceSpec> prepare(ClusterClient client, Optional<ServiceState> found)
+            throws CommandException, ClusterException, InterruptedException {
+        if (found.isEmpty()) {
+            rejectMistypedServiceName(client);
+            if (build || files.hasFiles()) {
+                throw CommandException.error(
+                        "no such service: " + source + "; to run an image, leave out --build and --compose-file");
+            }
+            return Optional.empty();
+        }
+        ServiceState service = found.get();
+        ServiceSpec spec =
+                build ? new FileVersion(context, client, service).build(files, registryAuth) : service.spec();
+        if (!build) {
+            warnOfAnotherImage(client, service);
+        }
+        if (!noDependencies
+                && ProjectLifecycle.applies(spec)
+                && service.stackName().isPresent()) {
+            new RunDependencies(context, client, service.stackName().get()).startFor(spec);
+        }
+        return Optional.of(spec);
+    }
+
+    private void warnOfAnotherImage(ClusterClient client, ServiceState service) throws InterruptedException {
+        if (!ServiceInFile.filesApplyTo(context, files, service)) {
+            return;
+        }
+        String deployed =
+                service.spec().container().image().replaceFirst("@.*", "").replace(StoredReference.PREFIX, "");
+        new ImageComparison(context, client, service)
+                .difference(files)
+                .ifPresent(difference -> context.printNotice("WARNING: this runs the deployed image of "
+                        + service.name() + " (" + deployed + "), but " + difference
+                        + "\nTo run the file's version: "
+                        + BuildAdvice.commandLine(context.arguments(), 1 + command.size())));
     }
 
     private ServiceState deploy(ClusterClient client, RunTemplate template)
@@ -136,15 +187,6 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         template.deploy(!noDependencies, registryAuth);
         return find(client, template.serviceName())
                 .orElseThrow(() -> CommandException.error("service " + template.serviceName() + " was removed"));
-    }
-
-    private void startDependencies(ClusterClient client, ServiceState service)
-            throws CommandException, ClusterException, InterruptedException {
-        if (!noDependencies
-                && ProjectLifecycle.applies(service.spec())
-                && service.stackName().isPresent()) {
-            new RunDependencies(context, client, service.stackName().get()).startFor(service.spec());
-        }
     }
 
     private static Optional<ServiceState> find(ClusterClient client, String nameOrId)
@@ -155,7 +197,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 .findFirst();
     }
 
-    private int runDetached(ClusterClient client, Optional<ServiceState> service)
+    private int runDetached(ClusterClient client, Optional<ServiceSpec> service)
             throws CommandException, ClusterException, InterruptedException {
         ServiceSpec spec = spec(service, streamOptions.requestsTerminal(), streamOptions.requestsInput());
         client.createService(request(spec, service.isEmpty()));
@@ -167,7 +209,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         return ExitCode.SUCCESS.number();
     }
 
-    private int runAttached(ClusterClient client, Optional<ServiceState> service, ProcessStreams requested)
+    private int runAttached(ClusterClient client, Optional<ServiceSpec> service, ProcessStreams requested)
             throws CommandException, ClusterException, InterruptedException {
         ProcessStreams streams = requested;
         List<Node> oldNodes = oldNodes(client, service);
@@ -190,28 +232,28 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     }
 
     /** The nodes that may have to relay or run the task, but cannot attach to it. */
-    private static List<Node> oldNodes(ClusterClient client, Optional<ServiceState> service)
+    private static List<Node> oldNodes(ClusterClient client, Optional<ServiceSpec> service)
             throws ClusterException, InterruptedException {
         Predicate<Node> allowed =
-                service.isPresent() ? Constraints.allowed(service.get().spec().placement()) : _ -> true;
+                service.isPresent() ? Constraints.allowed(service.get().placement()) : _ -> true;
         return client.nodes().nodes().stream()
                 .filter(LoggedRun::isTooOld)
                 .filter(node -> node.role() == Node.Role.MANAGER || (node.takesNewTasks() && allowed.test(node)))
                 .toList();
     }
 
-    private ServiceSpec spec(Optional<ServiceState> service, boolean tty, boolean openStdin) throws CommandException {
+    private ServiceSpec spec(Optional<ServiceSpec> service, boolean tty, boolean openStdin) throws CommandException {
         var overrides = new OneOffTask.Overrides(
                 ContainerArguments.withoutSeparator(command),
                 LocalVariables.resolve(
-                        process.environment, inProject ? LocalProject.variables(context) : context.environment()),
+                        process.environment,
+                        inProject ? LocalProject.variables(context, files) : context.environment()),
                 process.user,
                 process.directory,
                 tty,
                 openStdin);
         return service.isPresent()
-                ? OneOffTask.fromService(
-                        service.get().spec(), name(service.get().name()), overrides)
+                ? OneOffTask.fromService(service.get(), name(service.get().name()), overrides)
                 : OneOffTask.fromImage(image(), name("run"), overrides);
     }
 
@@ -222,7 +264,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
             return;
         }
         try {
-            LocalProject.stack(context);
+            LocalProject.stack(context, files);
         } catch (CommandException _) {
             throw CommandException.error("cannot tell whether " + source
                     + " is a service, because the project's files cannot be read; "

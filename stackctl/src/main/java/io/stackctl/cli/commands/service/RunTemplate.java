@@ -4,6 +4,7 @@ import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.compose.FileSelection;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.PreparedDeploy;
 import io.stackctl.cli.compose.StackInput;
@@ -34,14 +35,17 @@ import java.util.TreeMap;
  */
 final class RunTemplate {
     private final CommandContext context;
+    private final FileSelection files;
     private final ClusterClient client;
     private final String stack;
     private final String shortName;
     private final Optional<List<ServiceState>> deployed;
 
-    private RunTemplate(CommandContext context, ClusterClient client, String stack, String shortName)
+    private RunTemplate(
+            CommandContext context, FileSelection files, ClusterClient client, String stack, String shortName)
             throws ClusterException, InterruptedException {
         this.context = context;
+        this.files = files;
         this.client = client;
         this.stack = stack;
         this.shortName = shortName;
@@ -50,15 +54,15 @@ final class RunTemplate {
 
     /** Present if the project's files define the service, and the cluster has at most an earlier template of it. */
     static Optional<RunTemplate> find(
-            CommandContext context, ClusterClient client, String name, Optional<ServiceState> live)
+            CommandContext context, FileSelection files, ClusterClient client, String name, Optional<ServiceState> live)
             throws CommandException, ClusterException, InterruptedException {
         String shortName = name.replace('.', '-');
         if ((live.isPresent() && !RunTemplates.isTemplate(live.get().spec()))
-                || !LocalProject.serviceNames(context).contains(shortName)) {
+                || !LocalProject.serviceNames(context, files).contains(shortName)) {
             return Optional.empty();
         }
-        return Optional.of(
-                new RunTemplate(context, client, LocalProject.stack(context).orElseThrow(), shortName));
+        return Optional.of(new RunTemplate(
+                context, files, client, LocalProject.stack(context, files).orElseThrow(), shortName));
     }
 
     private Optional<Stack> fetchStack() throws ClusterException, InterruptedException {
@@ -160,7 +164,7 @@ final class RunTemplate {
 
     private PreparedDeploy prepare(List<String> names, boolean withDependencies, boolean registryAuth)
             throws CommandException, ClusterException, InterruptedException {
-        StackInput input = StackInput.ofProjectServices(names, withDependencies);
+        StackInput input = StackInput.ofProjectServices(files, names, withDependencies);
         if (registryAuth) {
             input.enableRegistryAuth();
         }
