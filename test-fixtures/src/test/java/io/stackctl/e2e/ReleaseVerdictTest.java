@@ -103,7 +103,7 @@ class ReleaseVerdictTest {
         System.out.printf("%s: %s%n", stack, deploy);
         assertThat(answers).as("%s", deploy).containsExactly("v1");
         assertThat(deploy.converged()).as("%s", deploy).isFalse();
-        assertThat(deploy.run().all()).contains("port 3000", "listen on 0.0.0.0 instead of 127.0.0.1");
+        assertThat(deploy.run().all()).contains("port 3000", "on the loopback interface", "listen on 0.0.0.0:3000");
 
         site.deployed(stack, compose.formatted("v2 0.0.0.0:3000", "2m"));
         site.awaitAnswer(port, "v2");
