@@ -12,6 +12,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.report.TaskFailureCause;
+import io.stackctl.rollout.Migrations;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
@@ -121,7 +122,7 @@ final class ReplicaProblems {
             }
             current = task;
         }
-        if (ServiceVerdict.ofTask(spec, current, now) instanceof ServiceVerdict.Idle) {
+        if (ServiceVerdict.ofTask(spec, current, now) instanceof ServiceVerdict.Idle || isFailedMigration(place)) {
             addAvailable(true);
         } else {
             outages.add(new Outage(
@@ -131,6 +132,13 @@ final class ReplicaProblems {
                     new Reboots(state, now).explainsOutage(place),
                     describe(current)));
         }
+    }
+
+    /** A migration never serves, so it is not down. Its failure is a problem of another kind. */
+    private boolean isFailedMigration(Place place) {
+        return place.finalAttempt().filter(task -> task.phase().failure()).isPresent()
+                && !staysInterrupted(place)
+                && Migrations.isMigration(state, service);
     }
 
     /** A surplus replica that an update keeps serving stands in for one that is being replaced. */

@@ -12,6 +12,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
 import io.stackctl.report.TaskFailureCause;
 import io.stackctl.rollout.Evictions;
+import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.Thresholds;
@@ -128,7 +129,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
     }
 
     private boolean hasFailedPermanently(Task task) {
-        return task.phase().failure() && isLastAttempt(task);
+        return task.phase().failure() && !IgnoredFailures.isMarked(task) && isLastAttempt(task);
     }
 
     private boolean wasEvicted(Task task) {

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
@@ -155,7 +156,7 @@ final class DependencyConditions {
     }
 
     private static boolean taskMeets(Task task, Condition condition, Instant now) {
-        if (task.phase() == Phase.COMPLETE) {
+        if (IgnoredFailures.isFinished(task)) {
             return true;
         }
         return switch (condition) {
@@ -199,6 +200,6 @@ final class DependencyConditions {
 
     /** A task that is being removed does not count: it ended because it was stopped. */
     private static boolean hasSucceeded(Task task) {
-        return task.phase() == Phase.COMPLETE && task.desired() != Desired.REMOVE;
+        return IgnoredFailures.isFinished(task) && task.desired() != Desired.REMOVE;
     }
 }

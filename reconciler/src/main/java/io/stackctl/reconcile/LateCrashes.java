@@ -8,6 +8,7 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.plan.TaskCounts;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
@@ -121,6 +122,7 @@ final class LateCrashes {
                     && SlotHealth.restarts(task) > 0
                     && SlotHealth.isOnProbation(spec, place, task, draft.now());
             boolean gaveUp = task.phase().failure()
+                    && !IgnoredFailures.isMarked(task)
                     && task.status().at().isAfter(release.revision().at());
             if (recovering || gaveUp) {
                 crashed.add(place);

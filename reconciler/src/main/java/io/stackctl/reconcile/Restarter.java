@@ -8,6 +8,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.Retry;
 import io.stackctl.rollout.SlotHealth;
@@ -42,6 +43,11 @@ final class Restarter implements Stage {
     }
 
     private static void replaceEnded(TickDraft draft, Service service, Place place, Task ended) {
+        if (IgnoredFailures.appliesTo(draft.state(), service, ended)) {
+            draft.put(TaskShutdown.markOutOfService(IgnoredFailures.marked(ended), Desired.SHUTDOWN));
+            stopOutdated(draft, service, place);
+            return;
+        }
         var shutdown = new Change.PutTask(TaskShutdown.markOutOfService(ended, Desired.SHUTDOWN));
         var next = hasReplacement(place, ended) || isSuperseded(draft, service, place, ended)
                 ? Optional.<Task>empty()

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotAvailability;
@@ -199,12 +200,16 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     /** Classifies a slot whose task from this rollout ended without a replacement. */
     private static SlotRolloutState classifyEnded(
             TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
+        var availability = SlotAvailability.ofTask(draft.spec(service), place, task, draft.now());
+        if (IgnoredFailures.isMarked(task)) {
+            return new SlotRolloutState(
+                    availability.with(SlotAvailability.State.PROVEN), SlotRolloutState.Stage.DONE, Optional.empty());
+        }
         // A one-shot service is monitored until it ends.
         boolean failedEarly = ProjectLifecycle.isOneShot(draft.spec(service))
                 ? task.phase().failure() && RolloutMonitor.createdByRollout(draft, service, rolling, task)
                 : task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, place, task);
         boolean succeeded = task.phase() == Phase.COMPLETE && !failedEarly;
-        var availability = SlotAvailability.ofTask(draft.spec(service), place, task, draft.now());
         return new SlotRolloutState(
                 succeeded ? availability.with(SlotAvailability.State.PROVEN) : availability,
                 succeeded ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.FAILED_FOR_GOOD,

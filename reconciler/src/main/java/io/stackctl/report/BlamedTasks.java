@@ -9,6 +9,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.report.ReleaseFacts.WitnessedTask;
+import io.stackctl.rollout.IgnoredFailures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -118,7 +119,7 @@ final class BlamedTasks {
     }
 
     private static boolean isFailing(Task task) {
-        return task.phase().failure()
+        return (task.phase().failure() && !IgnoredFailures.isMarked(task))
                 || task.status().unhealthy()
                 || (task.phase() == Phase.STARTING
                         && task.status().activity().failedCheck().isPresent());

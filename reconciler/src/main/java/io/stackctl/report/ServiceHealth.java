@@ -8,6 +8,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.rollout.Evictions;
+import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
@@ -71,6 +72,7 @@ public record ServiceHealth(
         RUNNING,
         SCHEDULED,
         COMPLETED,
+        FAILURE_IGNORED,
         SCALED_TO_0,
         STOPPED;
 
@@ -307,6 +309,9 @@ public record ServiceHealth(
 
         /** The slot's last failed task, unless the slot has recovered. */
         private Optional<Task> currentFailure(SlotView slot) {
+            if (slot.task().filter(IgnoredFailures::isMarked).isPresent()) {
+                return Optional.empty();
+            }
             if (slot.task().isEmpty() || slot.stage() == SlotView.Stage.FAILED) {
                 return slot.task();
             }
@@ -369,6 +374,13 @@ public record ServiceHealth(
                 return service.tasks().stream().anyMatch(Task::alive)
                         ? withoutTask(Level.OK, State.RUNNING, waitReason())
                         : withoutTask(Level.IDLE, State.SCHEDULED, "");
+            }
+            Optional<Task> ignored = slots.stream()
+                    .flatMap(slot -> slot.task().stream())
+                    .filter(IgnoredFailures::isMarked)
+                    .findFirst();
+            if (ignored.isPresent() && slots.stream().allMatch(slot -> slot.stage() == SlotView.Stage.DONE)) {
+                return withoutTask(Level.IDLE, State.FAILURE_IGNORED, failure(ignored.get()));
             }
             if (service.spec().mode().job()) {
                 return replicas.completed() >= replicas.completions()

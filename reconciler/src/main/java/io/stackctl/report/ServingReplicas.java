@@ -3,6 +3,7 @@ package io.stackctl.report;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.Migrations;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import java.util.ArrayList;
@@ -27,12 +28,16 @@ public record ServingReplicas(String service, String shortName, long desired, Li
         versions = List.copyOf(versions);
     }
 
-    /** Empty for a service that is not meant to serve now, such as a job or a stopped service. */
+    /** Empty for a service that is not meant to serve now, such as a job, a migration or a stopped service. */
     static Optional<ServingReplicas> of(ServiceState service, ReleaseFacts facts, Set<NodeId> downNodes) {
         StackStatus status = facts.status();
         if (service.service().removing()
                 || service.service().preDeploy()
                 || !SlotHealth.isLongRunning(service.spec())
+                || Migrations.isMigration(
+                        service.stackName().orElse(""),
+                        service.spec(),
+                        status.services().stream().map(ServiceState::spec))
                 || service.verdict(status.nodes(), status.at()) instanceof ServiceVerdict.Idle) {
             return Optional.empty();
         }

@@ -16,7 +16,9 @@ public final class RestartRules {
 
     /** {@code job} is true if the task is meant to run to completion. */
     public static boolean allowsRestart(Restart policy, boolean job, Task ended) {
-        return allows(policy.condition(), job, ended.phase()) && !exhausted(policy, ended);
+        return allows(policy.condition(), job, ended.phase())
+                && !IgnoredFailures.isMarked(ended)
+                && !exhausted(policy, ended);
     }
 
     /** Whether the slot has given up, although the spec's policy would have restarted it. */

@@ -123,6 +123,9 @@ public sealed interface ServiceVerdict {
     }
 
     private static ServiceVerdict afterExit(ServiceSpec spec, Task task) {
+        if (IgnoredFailures.isMarked(task)) {
+            return new Idle();
+        }
         Restart restart = spec.restart();
         boolean canComplete = spec.mode().job() || restart.condition() != Restart.Condition.ANY || restart.periodic();
         if (task.phase() == Phase.COMPLETE) {

@@ -47,7 +47,7 @@ public final class SlotHealth {
      */
     public static boolean crashed(ServiceSpec spec, Task task) {
         if (task.phase().failure()) {
-            return lifetime(task).compareTo(Limits.RESTARTS_FORGIVEN_AFTER) < 0;
+            return !IgnoredFailures.isMarked(task) && lifetime(task).compareTo(Limits.RESTARTS_FORGIVEN_AFTER) < 0;
         }
         return task.phase() == Phase.COMPLETE
                 && spec.restart().condition() == Restart.Condition.ANY

@@ -77,7 +77,7 @@ public final class SlotUpdates {
      */
     public static boolean needsRetry(ClusterState state, ServiceSpec spec, Progress.Rolling rolling, Place place) {
         Task last = place.finalAttempt().orElse(null);
-        if (last == null || ProjectLifecycle.applies(spec)) {
+        if (last == null || ProjectLifecycle.applies(spec) || IgnoredFailures.isMarked(last)) {
             return false;
         }
         boolean exhausted = last.phase().failure() && SlotHealth.isKeptRunning(spec);
@@ -117,7 +117,7 @@ public final class SlotUpdates {
     /** Whether a slot that should be running is down after failures, and waits longer than its restart policy's delay, or forever. */
     public static boolean awaitsRetry(ClusterState state, ServiceSpec spec, Place place, Instant now) {
         Task last = place.finalAttempt().orElse(place.newest());
-        boolean gaveUp = place.finalAttempt().isPresent() && last.phase().failure();
+        boolean gaveUp = place.finalAttempt().isPresent() && last.phase().failure() && !IgnoredFailures.isMarked(last);
         boolean backsOff =
                 RestartRules.awaitsDelay(last, now) && last.attempts().consecutive() > Limits.RESTARTS_AT_POLICY_DELAY;
         return (gaveUp || backsOff)

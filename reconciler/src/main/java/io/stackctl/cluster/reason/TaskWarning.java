@@ -16,8 +16,15 @@ public record TaskWarning(Kind kind, String text, Optional<ForeignWriter> stored
         OUTDATED_SOCKET,
         OTHER,
         /** A container outside the cluster can write to the task's volume. */
-        FOREIGN_WRITER
+        FOREIGN_WRITER,
+        /** The task has failed after a rollback, and counts as finished. */
+        IGNORED_FAILURE
     }
+
+    /** Formats before 13 hold only this text, so it must not change. */
+    public static final TaskWarning IGNORED_FAILURE = new TaskWarning(
+            Kind.IGNORED_FAILURE,
+            "the failure is ignored after a rollback, because an old migration may refuse a newer schema");
 
     public TaskWarning {
         if (storedWriter.isPresent() != (kind == Kind.FOREIGN_WRITER)) {

@@ -46,6 +46,9 @@ public final class StatusCodec {
             status.typedWarnings().forEach(warning -> message.addWarningKinds(toMessage(warning.kind())));
         }
         for (int index = 0; index < status.typedWarnings().size(); index++) {
+            if (status.typedWarnings().get(index).kind() == TaskWarning.Kind.IGNORED_FAILURE) {
+                message.addIgnoredFailures(index);
+            }
             ForeignWriter writer =
                     status.typedWarnings().get(index).storedWriter().orElse(null);
             if (writer != null) {
@@ -72,7 +75,7 @@ public final class StatusCodec {
 
     private static TaskWarningMessage toMessage(TaskWarning.Kind kind) {
         return switch (kind) {
-            case UNTYPED, FOREIGN_WRITER -> TaskWarningMessage.TASK_WARNING_UNTYPED;
+            case UNTYPED, FOREIGN_WRITER, IGNORED_FAILURE -> TaskWarningMessage.TASK_WARNING_UNTYPED;
             case OUTDATED_SOCKET -> TaskWarningMessage.TASK_WARNING_OUTDATED_SOCKET;
             case OTHER -> TaskWarningMessage.TASK_WARNING_OTHER;
         };
@@ -131,7 +134,9 @@ public final class StatusCodec {
             TaskWarning.Kind kind = index < message.getWarningKindsCount()
                     ? warningKind(message.getWarningKinds(index))
                     : TaskWarning.Kind.UNTYPED;
-            warnings.add(new TaskWarning(kind, message.getWarnings(index)));
+            boolean ignoredFailure = message.getIgnoredFailuresList().contains(index);
+            warnings.add(new TaskWarning(
+                    ignoredFailure ? TaskWarning.Kind.IGNORED_FAILURE : kind, message.getWarnings(index)));
         }
         for (ForeignWriterMessage writer : message.getForeignWritersList()) {
             int index = writer.getWarning();

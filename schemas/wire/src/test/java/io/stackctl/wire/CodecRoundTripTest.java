@@ -9,12 +9,15 @@ import com.google.protobuf.Message;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.fixtures.RandomRecords;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.proto.Cluster;
@@ -110,6 +113,11 @@ class CodecRoundTripTest {
                             List.of(records.next(Transaction.Origin.class)))),
                     written);
         }
+        // A warning without empty components is always about a foreign writer.
+        collect(
+                StatusCodec.toMessage(Status.of(Phase.FAILED, Instant.EPOCH, "failed")
+                        .withTypedWarnings(List.of(TaskWarning.IGNORED_FAILURE))),
+                written);
         var declared = new TreeSet<String>();
         Stream.concat(
                         Spec.getDescriptor().getMessageTypes().stream(),

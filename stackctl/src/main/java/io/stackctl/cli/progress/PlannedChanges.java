@@ -29,6 +29,9 @@ final class PlannedChanges {
         if (!(step(service, expected).orElse(null) instanceof PlanStep.Change change)) {
             return "";
         }
+        if (change.onlyRestarts()) {
+            return "ended tasks start again";
+        }
         boolean undone = !expected.rollback() && goesBack(service.service().progress());
         if (change.effect() instanceof Effect.Scaled(int from, int to)) {
             return undone ? "" : "replicas " + from + " -> " + to;

@@ -13,10 +13,12 @@ import io.stackctl.report.Expectation;
 import io.stackctl.report.HeldUpdates;
 import io.stackctl.report.Replicas;
 import io.stackctl.report.RolloutWaits;
+import io.stackctl.report.ServiceHealth;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.SlotView;
 import io.stackctl.report.StackStatus;
 import io.stackctl.report.TaskDescriptions;
+import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.text.ImageName;
@@ -254,6 +256,13 @@ final class ServiceViews {
                         case UNCHANGED -> "unchanged";
                     },
                     "");
+        }
+        Optional<Task> ignored = slots.stream()
+                .flatMap(slot -> slot.task().stream())
+                .filter(IgnoredFailures::isMarked)
+                .findFirst();
+        if (ignored.isPresent()) {
+            return line(Mark.DONE, ServiceHealth.State.FAILURE_IGNORED.text(), TaskDescriptions.failure(ignored.get()));
         }
         boolean completed = !slots.isEmpty()
                 && slots.stream()

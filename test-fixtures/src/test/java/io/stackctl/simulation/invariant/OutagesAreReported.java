@@ -1,6 +1,5 @@
 package io.stackctl.simulation.invariant;
 
-import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
@@ -8,6 +7,9 @@ import io.stackctl.problem.HealthyServices;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
+import io.stackctl.rollout.IgnoredFailures;
+import io.stackctl.rollout.Migrations;
+import io.stackctl.schedule.Place;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
@@ -68,6 +70,11 @@ public final class OutagesAreReported implements Invariant {
                     .count();
             if (service.stopped() || service.removing() || serving >= replicas) {
                 Violation.unless(!reported, "%s has its replicas, but there are %s", service.name(), problems);
+            } else if (hasFailedAsMigration(world, service, tasks)) {
+                Violation.unless(
+                        problems.stream().anyMatch(problem -> isAboutServiceOrStack(service, problem)),
+                        "the failure of %s is unreported",
+                        service.name());
             } else if (!mayHaveFinished(spec, tasks)) {
 
                 Violation.unless(
@@ -90,7 +97,22 @@ public final class OutagesAreReported implements Invariant {
 
     private static boolean mayHaveFinished(ServiceSpec spec, List<Task> tasks) {
         return spec.restart().condition() != Restart.Condition.ANY
-                && tasks.stream().anyMatch(task -> task.phase() == Phase.COMPLETE);
+                && tasks.stream().anyMatch(IgnoredFailures::isFinished);
+    }
+
+    /** A migration is never down, so its failure is reported as another kind of problem. */
+    private static boolean hasFailedAsMigration(World world, Service service, List<Task> tasks) {
+        return Migrations.isMigration(world.state, service)
+                && Place.all(tasks).stream()
+                        .flatMap(place -> place.finalAttempt().stream())
+                        .anyMatch(task -> task.phase().failure() && !IgnoredFailures.isMarked(task));
+    }
+
+    private static boolean isAboutServiceOrStack(Service service, Problem problem) {
+        return problem.id().equals(service.id().value())
+                || service.stack()
+                        .filter(stack -> problem.id().equals(stack.value()))
+                        .isPresent();
     }
 
     private static boolean isOutageOf(Service service, Problem problem) {

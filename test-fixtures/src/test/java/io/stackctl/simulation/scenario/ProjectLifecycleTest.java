@@ -177,7 +177,7 @@ class ProjectLifecycleTest {
         failWhenStarted("migrate");
         assertThat(live("web")).containsAll(updated);
 
-        assertThat(steps.outcome()).isInstanceOf(Verdict.Failed.class);
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
         assertThat(live("web"))
                 .extracting(task -> world.state.spec(task.spec()).container().image())
                 .hasSize(2)

@@ -16,6 +16,7 @@ import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.RandomRecords;
+import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.TaskCodec;
@@ -67,6 +68,16 @@ class TaskReasonFormatsTest {
         assertThat(stored.kind()).isEqualTo(format < 12 ? TaskWarning.Kind.UNTYPED : TaskWarning.Kind.FOREIGN_WRITER);
         assertThat(stored.decoded()).isEqualTo(writer.warning());
         assertThat(ForeignWriter.of(lookalike)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 12, 13})
+    void anIgnoredFailureStaysMarkedInEveryFormat(int format) throws DecodeException {
+        Task failed = assigned.reporting(Status.of(Phase.FAILED, Instant.EPOCH, "failed"));
+
+        assertThat(IgnoredFailures.isMarked(readBy(format, IgnoredFailures.marked(failed))))
+                .isTrue();
+        assertThat(IgnoredFailures.isMarked(readBy(format, failed))).isFalse();
     }
 
     @Test

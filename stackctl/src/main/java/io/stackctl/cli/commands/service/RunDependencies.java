@@ -13,6 +13,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.plan.ServiceOperations;
 import io.stackctl.release.run.RunTemplates;
 import io.stackctl.report.ServiceState;
+import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
@@ -159,7 +160,8 @@ final class RunDependencies {
         return !isRolling(state)
                 && !bySlot.isEmpty()
                 && bySlot.values().stream()
-                        .allMatch(slot -> OneOffTask.current(slot).orElseThrow().phase() == Phase.COMPLETE);
+                        .allMatch(slot -> IgnoredFailures.isFinished(
+                                OneOffTask.current(slot).orElseThrow()));
     }
 
     private static void requireNotFailed(ServiceState state) throws CommandException {

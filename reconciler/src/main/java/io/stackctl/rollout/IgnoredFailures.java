@@ -1,0 +1,90 @@
+package io.stackctl.rollout;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskWarning;
+import io.stackctl.release.Release;
+import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.ServiceSpec;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An old migration may refuse the schema that a newer one has left, which must not fail a rollback. The leader marks such
+ * a task when it ends. A marked task is not restarted, and counts as finished.
+ */
+public final class IgnoredFailures {
+    private IgnoredFailures() {}
+
+    public static boolean isMarked(Task task) {
+        return task.phase() == Phase.FAILED
+                && task.status().typedWarnings().stream()
+                        .anyMatch(warning -> warning.decodedKind() == TaskWarning.Kind.IGNORED_FAILURE);
+    }
+
+    /** Whether the task has completed, or its failure is ignored. */
+    public static boolean isFinished(Task task) {
+        return task.phase() == Phase.COMPLETE || isMarked(task);
+    }
+
+    /** The mark comes first, because a status keeps only its first warnings. */
+    public static Task marked(Task task) {
+        return task.reporting(task.status()
+                .withTypedWarnings(
+                        Stream.concat(Stream.of(TaskWarning.IGNORED_FAILURE), task.status().typedWarnings().stream())
+                                .toList()));
+    }
+
+    /** Whether the task, which has just ended, should be marked. A task that its node rejected has refused nothing. */
+    public static boolean appliesTo(ClusterState state, Service service, Task ended) {
+        ServiceSpec spec = state.spec(service);
+        if (ended.phase() != Phase.FAILED
+                || service.preDeploy()
+                || spec.schedule().isPresent()
+                || SlotUpdates.isOutdated(state, spec, ended)) {
+            return false;
+        }
+        Optional<Release> rollback = Release.of(state, service).filter(release -> hasRestoredSpec(release, service));
+        if (rollback.filter(IgnoredFailures::restoresUnprovenRevision).isPresent()) {
+            return false;
+        }
+        boolean inRollback = belongsToRollback(service, ended);
+        // The failures of a job with several completions are lost work, so they keep their retries.
+        if (inRollback && spec.mode() instanceof Mode.ReplicatedJob job && job.completions() == 1) {
+            return true;
+        }
+        // The schema stays ahead until the next release, and a start or a restart runs the migration again.
+        return (inRollback || rollback.isPresent()) && Migrations.isMigration(state, service);
+    }
+
+    /** In a stack, a migration that is not a job can outlast its own rollout. */
+    private static boolean belongsToRollback(Service service, Task task) {
+        return service.progress() instanceof Progress.RolledBack completed
+                ? !task.createdAt().isAfter(completed.at())
+                : Rollbacks.direction(service).equals(Optional.of(Progress.Direction.BACK));
+    }
+
+    /** Whether the current revision is a rollback, and the service still has its spec, apart from restarts. */
+    private static boolean hasRestoredSpec(Release release, Service service) {
+        ServiceSpec spec = release.cluster().spec(service);
+        return release.revision().restores().isPresent()
+                && release.key(service.id())
+                        .flatMap(release.cluster().specs()::get)
+                        .filter(restored -> spec.keepsTasksOf(restored.withForceUpdate(spec.forceUpdate())))
+                        .isPresent();
+    }
+
+    /** The migration of a revision that never converged may never have been applied. */
+    private static boolean restoresUnprovenRevision(Release release) {
+        return release.revision()
+                .restores()
+                .flatMap(number -> Rollbacks.revision(release.stack(), number))
+                .filter(target -> target.result() != StackRevision.Result.SETTLED)
+                .isPresent();
+    }
+}
