@@ -7,6 +7,7 @@ import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.Help;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.TemplateOutput;
+import io.stackctl.cli.translation.ComposeLine;
 import io.stackctl.wire.Build;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -105,7 +106,7 @@ public final class Stackctl implements Callable<Integer> {
         }
         var line = createParser(context, arguments);
         line.setParameterExceptionHandler((error, _) -> {
-            context.printNotice(UsageErrors.text(error));
+            context.printNotice(UsageErrors.text(error, composeAdvice(context, arguments)));
             return ExitCode.ERROR.number();
         });
         line.setExecutionExceptionHandler((failure, _, _) -> report(context, failure));
@@ -119,6 +120,16 @@ public final class Stackctl implements Callable<Integer> {
             context.printColoredNotice(trace.toString().stripTrailing());
         }
         return code;
+    }
+
+    private static Optional<String> composeAdvice(CommandContext context, String... arguments) {
+        return ComposeLine.advice(List.of(arguments), path -> {
+            CommandLine command = CommandTree.build(context, path.toArray(String[]::new));
+            for (String name : path) {
+                command = command.getSubcommands().getOrDefault(name, command);
+            }
+            return command.getCommandSpec();
+        });
     }
 
     /** Runs the command, or prints its help if {@code --help} appears before or after its name. */

@@ -26,33 +26,40 @@ final class UsageErrors {
     private UsageErrors() {}
 
     static String text(ParameterException error) {
+        return text(error, Optional.empty());
+    }
+
+    /** {@code advice} says what to write instead, and replaces the guess at a misspelling. */
+    static String text(ParameterException error, Optional<String> advice) {
         CommandLine commandLine = error.getCommandLine();
         String name = commandLine.getCommandSpec().qualifiedName();
-        return message(error) + "\n\nUsage:  " + synopsis(commandLine.getCommandSpec()) + "\n\nRun '" + name
-                + " --help' for more information";
+        return message(error, advice.isEmpty())
+                + advice.map(text -> "\n" + text).orElse("") + "\n\nUsage:  " + synopsis(commandLine.getCommandSpec())
+                + "\n\nRun '" + name + " --help' for more information";
     }
 
     private static String synopsis(CommandSpec spec) {
         return String.join("\n        ", HelpText.usage(spec));
     }
 
-    private static String message(ParameterException error) {
+    private static String message(ParameterException error, boolean guess) {
         return switch (error) {
             case UnmatchedArgumentException unmatched ->
                 unmatchedArgumentMessage(
                         unmatched.getCommandLine().getCommandSpec(),
-                        unmatched.getUnmatched().getFirst());
-            case MissingParameterException missing -> missingArgumentMessage(missing);
+                        unmatched.getUnmatched().getFirst(),
+                        guess);
+            case MissingParameterException missing -> missingArgumentMessage(missing, guess);
             default -> invalidValueMessage(error);
         };
     }
 
-    private static String unmatchedArgumentMessage(CommandSpec spec, String argument) {
+    private static String unmatchedArgumentMessage(CommandSpec spec, String argument, boolean guess) {
         if (argument.startsWith("--")) {
             String flag = argument.replaceFirst("=.*", "");
             var names = new ArrayList<String>();
             spec.options().forEach(option -> names.addAll(List.of(option.names())));
-            return "unknown flag: " + flag + didYouMean(flag, names);
+            return "unknown flag: " + flag + didYouMean(flag, names, guess);
         }
         if (argument.startsWith("-") && argument.length() > 1) {
             return "unknown shorthand flag: '" + argument.charAt(1) + "' in " + argument
@@ -62,18 +69,18 @@ final class UsageErrors {
         }
         if (!spec.subcommands().isEmpty() && spec.positionalParameters().isEmpty()) {
             return "stackctl: unknown command: " + spec.qualifiedName() + " " + argument
-                    + didYouMean(argument, spec.subcommands().keySet());
+                    + didYouMean(argument, spec.subcommands().keySet(), guess);
         }
         return argumentCountMessage(spec, ProjectCommand::extraArgumentHint);
     }
 
-    private static String missingArgumentMessage(MissingParameterException error) {
+    private static String missingArgumentMessage(MissingParameterException error, boolean guess) {
         // Report an unknown flag first, as Docker does.
         var unknown = error.getCommandLine().getUnmatchedArguments().stream()
                 .filter(argument -> argument.startsWith("-") && argument.length() > 1)
                 .findFirst();
         if (unknown.isPresent()) {
-            return unmatchedArgumentMessage(error.getCommandLine().getCommandSpec(), unknown.get());
+            return unmatchedArgumentMessage(error.getCommandLine().getCommandSpec(), unknown.get(), guess);
         }
         ArgSpec missing = error.getMissing().getFirst();
         if (missing instanceof OptionSpec option) {
@@ -124,12 +131,12 @@ final class UsageErrors {
                 : reason;
     }
 
-    private static String didYouMean(String argument, Iterable<String> known) {
+    private static String didYouMean(String argument, Iterable<String> known, boolean guess) {
         var names = new ArrayList<String>();
         known.forEach(names::add);
         return Optional.ofNullable(EQUIVALENTS.get(argument))
                 .filter(names::contains)
-                .or(() -> Suggestion.nearest(argument, names))
+                .or(() -> Suggestion.nearest(argument, names).filter(_ -> guess))
                 .map(suggestion -> " (did you mean " + suggestion + "?)")
                 .orElse("");
     }
