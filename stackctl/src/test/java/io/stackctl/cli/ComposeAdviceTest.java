@@ -100,6 +100,18 @@ class ComposeAdviceTest {
         assertThat(refused(line)).matches(ADVICE).doesNotContain("\n  ");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "up -d, up -d --project",
+        "up -d web, up -d --project --service web",
+        "up a b, up --project --service SERVICE"
+    })
+    void upWithoutFilesIsShownWithProject(String line, String instead) {
+        var run = CommandRun.withoutDaemon(line.split(" ", -1));
+        assertThat(run.err()).contains("run: stackctl " + instead + "\n");
+        assertThat(run.code()).isEqualTo(1);
+    }
+
     @Test
     void aPreviewIsNotFollowedByAChange() {
         assertThat(refused("up --dry-run --force-recreate")).contains("diff").doesNotContain("restart");

@@ -8,6 +8,7 @@ import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.plan.PlanStep;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.PartialStatus;
 import io.stackctl.report.ServiceState;
@@ -75,7 +76,7 @@ public final class StartWait {
         switch (await()) {
             case Started _ ->
                 printMessage(
-                        expected.changed()
+                        expected.changed() || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)
                                 ? "containers started in " + Durations.brief(sinceStart.elapsed())
                                 : Expectation.unchangedMessage(expected.uncheckedServices()));
             case GaveUp(String reason) -> warn(reason);

@@ -166,14 +166,29 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
 
     @Override
     public Optional<String> extraArgumentHint() {
+        if (isUpWithoutFiles()) {
+            return Optional.of(upProjectHint() + " --service SERVICE");
+        }
         return Optional.of("To deploy only some services, name each with --service")
                 .filter(_ -> input.isProject());
     }
 
     @Override
     public Optional<String> missingArgumentHint() {
+        if (isUpWithoutFiles()) {
+            return Optional.of(upProjectHint());
+        }
         return Optional.of("For a Compose project in this directory, run: stackctl deploy --project")
                 .filter(_ -> input.selectsNothing());
+    }
+
+    private boolean isUpWithoutFiles() {
+        return invokedAsUp && input.selectsNothing();
+    }
+
+    /** Keeps the name {@code up}, because {@code deploy --detach} would not wait for the containers. */
+    private String upProjectHint() {
+        return "For a Compose project in this directory, run: stackctl up" + (wait.detach ? " -d" : "") + " --project";
     }
 
     @Override
@@ -218,6 +233,10 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
     private PreparedDeploy prepare(Requests.DeploySettings settings)
             throws CommandException, ClusterException, InterruptedException {
         try {
+            if (isUpWithoutFiles()) {
+                throw CommandException.error("specify a Compose file (with --compose-file), or use --project\n"
+                        + upProjectHint() + " --service " + stack);
+            }
             return input.prepare(context, stack, allowPending || wait.detach, message, settings);
         } catch (CommandException | ClusterException refused) {
             var quietPrinter = ProgressPrinters.quiet(context.terminal().err(), stack);
