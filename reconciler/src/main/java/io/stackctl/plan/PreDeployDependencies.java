@@ -22,17 +22,24 @@ import java.util.stream.Stream;
 
 /**
  * The services that must start before a pre-deploy command, because the command's service depends on them and they are
- * stopped or new (in no settled revision). Every other service keeps running unchanged until the commands have
- * succeeded.
+ * stopped, new (in no settled revision) or among the {@link DependencyRepairs}. Every other service keeps running
+ * unchanged until the commands have succeeded.
  */
 public final class PreDeployDependencies {
     private final Release release;
     private final ClusterState state;
+    private final SortedSet<String> repairs;
 
     /** {@code release} must have a revision that is waiting for pre-deploy commands. */
     public PreDeployDependencies(Release release) {
+        this(release, DependencyRepairs.recorded(release));
+    }
+
+    /** {@code repairs} has the full names of the services to repair. */
+    PreDeployDependencies(Release release, SortedSet<String> repairs) {
         this.release = release;
         this.state = release.cluster();
+        this.repairs = repairs;
     }
 
     static boolean isNew(Release release, SpecKey key) {
@@ -64,7 +71,25 @@ public final class PreDeployDependencies {
                                 && !transitiveDependencies(key).contains(service))
                         .ifPresent(_ ->
                                 awaited.put(name, condition == Condition.STARTED ? Condition.HEALTHY : condition)));
+        List<SpecKey> failing = needingRepair(service);
+        release.revision().services().forEach((name, key) -> {
+            if (failing.contains(key) && isRepair(key)) {
+                awaited.put(name, Condition.HEALTHY);
+            }
+        });
         return awaited.isEmpty() ? Optional.empty() : Optional.of(new Dependencies(awaited));
+    }
+
+    /** The direct and indirect dependencies of the service that are failing, and that the release changes. */
+    List<SpecKey> needingRepair(SpecKey service) {
+        return transitiveDependencies(service).stream()
+                .filter(key -> DependencyRepairs.isNeeded(release, key)
+                        && !transitiveDependencies(key).contains(service))
+                .toList();
+    }
+
+    boolean isRepair(SpecKey key) {
+        return repairs.contains(state.spec(key).name());
     }
 
     /** The dependencies of the service that cannot start early, because a service of the previous release still has their port. */
@@ -73,12 +98,12 @@ public final class PreDeployDependencies {
     }
 
     /**
-     * Whether the named service has yet to be started, in which case a pre-deploy command must not rely on its current
+     * Whether the named service has yet to be started or repaired, in which case a pre-deploy command must not rely on its current
      * state.
      */
     public boolean notStarted(String shortName) {
         return key(shortName)
-                .filter(key -> needsStart(key) && !isBlockedByPort(key))
+                .filter(key -> (needsStart(key) && !isBlockedByPort(key)) || (isRepair(key) && isRollingOut(key)))
                 .isPresent();
     }
 
@@ -98,12 +123,37 @@ public final class PreDeployDependencies {
                         .noneMatch(other -> needsStart(other)
                                 && !isBlockedByPort(other)
                                 && !transitiveDependencies(other).contains(key)))
+                .filter(key -> !waitsForEarlierRollout(key))
                 .toList();
+    }
+
+    /**
+     * Only a service's first start waits for its dependencies by itself, and a crashing task of the old version could end
+     * that wait. So whatever precedes or follows a repair waits for the whole rollout.
+     */
+    private boolean waitsForEarlierRollout(SpecKey key) {
+        if (repairs.isEmpty()) {
+            return false;
+        }
+        SortedSet<SpecKey> needed = needed();
+        return transitiveDependencies(key).stream()
+                .filter(other -> needed.contains(other) && (isRepair(key) || isRepair(other)))
+                .anyMatch(other -> (needsStart(other) || isRollingOut(other))
+                        && !transitiveDependencies(other).contains(key));
+    }
+
+    private boolean isRollingOut(SpecKey key) {
+        return release.service(key.service())
+                .filter(live -> !live.stopped()
+                        && (live.progress() instanceof Progress.Rolling || live.progress() instanceof Progress.Paused))
+                .isPresent();
     }
 
     /** Returns a dependency that was started for this release and whose rollout failed. */
     public Optional<Service> failed() {
         return needed().stream()
+                // The rollout that broke a service can still fail while its repair waits.
+                .filter(key -> !(isRepair(key) && needsStart(key)))
                 .flatMap(key -> release.service(key.service()).stream())
                 .filter(live -> Release.failure(live)
                         .filter(paused ->
@@ -121,12 +171,18 @@ public final class PreDeployDependencies {
     }
 
     private void collect(SpecKey key, SortedSet<SpecKey> needed) {
-        if ((isNew(release, key) || needsStart(key)) && !isBlockedByPort(key) && needed.add(key)) {
+        boolean goesFirst = isNew(release, key) || isRepair(key) || needsStart(key);
+        if (goesFirst && !isBlockedByPort(key) && needed.add(key)) {
             directDependencies(key).forEach(other -> collect(other, needed));
         }
     }
 
     private boolean needsStart(SpecKey key) {
+        if (isRepair(key)) {
+            return release.service(key.service())
+                    .filter(live -> !live.stopped() && !DependencyRepairs.isApplied(state, live, key))
+                    .isPresent();
+        }
         var releaseStart = release.revision().at();
         return release.service(key.service())
                 .map(live -> live.stopped()

@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.Claims;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -76,12 +78,14 @@ final class PreDeploys {
         Owners.services(release.cluster()).forEach(service -> taken.add(service.name()));
         Claims.reserved(release.cluster())
                 .forEach(claim -> taken.add(claim.spec().name()));
-        var dependencies = new PreDeployDependencies(release);
+        SortedSet<String> repairs = planRepairs(release);
+        var dependencies = new PreDeployDependencies(release, repairs);
         var changes = new ArrayList<Change>();
         for (var planned : servicesWithCommands) {
             var source = planned.spec();
             var command = RunOnce.arguments(source.container().command(), source.preDeploy());
-            var spec = RunOnce.like(source, freeName(source.name(), taken), command, new Mode.ReplicatedJob(1, 1))
+            var once = RunOnce.like(source, freeName(source.name(), taken), command, new Mode.ReplicatedJob(1, 1));
+            var spec = DependencyRepairs.recordIn(once, repairs)
                     .withDependencies(dependencies.awaitedBy(planned.after().spec()));
             var job = draft.newService(
                             draft.newKey(), spec, ServiceTransition.of(draft).newRollout(spec))
@@ -100,6 +104,49 @@ final class PreDeploys {
                                             release.cluster().spec(key).name())));
         }
         return changes;
+    }
+
+    /** Returns the full names of the {@link DependencyRepairs}, and announces them. */
+    private SortedSet<String> planRepairs(Release release) {
+        var dependencies = new PreDeployDependencies(release, new TreeSet<>());
+        var dependents = new TreeMap<SpecKey, List<String>>();
+        for (PlannedService planned : servicesWithCommands) {
+            for (SpecKey key : dependencies.needingRepair(planned.after().spec())) {
+                dependents
+                        .computeIfAbsent(key, _ -> new ArrayList<>())
+                        .add(planned.spec().name());
+            }
+        }
+        var repairs = new TreeSet<String>();
+        dependents.forEach((key, names) -> {
+            String name = release.cluster().spec(key).name();
+            String commands = "x-pre-deploy of " + String.join(" and ", names);
+            Optional<Service> obstacle = DependencyRepairs.obstacle(release, key);
+            if (obstacle.isPresent()) {
+                warnings.add(
+                        "service %s is failing, but cannot be updated before %s, because it takes a published port or storage from %s; if the command needs it, deploy the repair first, with the services that have a command unchanged"
+                                .formatted(name, commands, obstacle.get().name()));
+                return;
+            }
+            repairs.add(name);
+            warnings.add("service %s is failing, so it is updated before %s, and keeps that update if the command fails"
+                    .formatted(name, commands));
+        });
+        draft.planned.stream()
+                .filter(planned -> repairs.contains(planned.spec().name())
+                        && planned.after().canary().isPresent())
+                .forEach(this::describeWithoutCanary);
+        return repairs;
+    }
+
+    /** A canary does not limit a repair, so its step must count every task. */
+    private void describeWithoutCanary(PlannedService planned) {
+        Service whole = planned.after().withCanary(Optional.empty());
+        Effect effect = Effects.of(draft.state(), whole, planned.liveSpec().orElseThrow(), planned.spec());
+        draft.steps.replaceAll(step ->
+                step instanceof PlanStep.Change change && change.subject().equals(Subject.of(whole))
+                        ? new PlanStep.Change(change.subject(), change.fields(), effect)
+                        : step);
     }
 
     private static String freeName(String service, SortedSet<String> taken) {

@@ -17,11 +17,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /**
- * Cancels a release while its pre-deploy commands are running. No service has changed, so the stack returns to the
+ * Cancels a release while its pre-deploy commands are running. No working service has changed, so the stack returns to the
  * previous revision even if it has not settled: for example, a canary that awaited promotion still awaits it.
- * Dependencies that were created for the commands are removed.
+ * Dependencies that were created for the commands are removed. {@link DependencyRepairs} are kept, and become part of the
+ * restored revision.
  */
 public final class ReleaseCancellation {
     private ReleaseCancellation() {}
@@ -101,6 +103,7 @@ public final class ReleaseCancellation {
     private static Planned restore(RevisionPlanner planner, Release release, Stack stack, StackRevision base) {
         var services = planner.draft.services;
         services.putAll(base.services());
+        SortedSet<String> repairs = DependencyRepairs.recorded(release);
         release.revision()
                 .services()
                 .forEach((name, key) -> release.service(key.service()).ifPresent(live -> {
@@ -108,7 +111,10 @@ public final class ReleaseCancellation {
                             !live.updatedAt().isBefore(release.revision().at())
                                     && live.spec().equals(key);
                     if (Release.key(base, live.id()).isPresent()) {
-                        if (applied && PreDeployDependencies.isNew(release, key)) {
+                        if (repairs.contains(live.name())
+                                && DependencyRepairs.isApplied(release.cluster(), live, key)) {
+                            planner.keepRepair(live, release.revision().number());
+                        } else if (applied && PreDeployDependencies.isNew(release, key)) {
                             keepOrRollBack(planner, release, base, live);
                         }
                     } else if (!live.createdAt().isBefore(release.revision().at())) {

@@ -45,6 +45,7 @@ final class RevisionPlanner {
     private final Birth rolloutStart;
     private final Instant now;
     private final TreeSet<String> keptVolumes = new TreeSet<>();
+    private final List<String> keptRepairs = new ArrayList<>();
     private final List<ServiceSpec> requestedSpecs = new ArrayList<>();
 
     /**
@@ -102,6 +103,13 @@ final class RevisionPlanner {
         } else {
             draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         }
+    }
+
+    /** Records the service's current spec in the restored revision, whose message then says so. */
+    void keepRepair(Service live, long revision) {
+        draft.services.put(draft.shortName(live.name()), live.spec());
+        keptRepairs.add("service %s keeps its update from revision %d, because it was failing before"
+                .formatted(live.name(), revision));
     }
 
     /**
@@ -212,11 +220,13 @@ final class RevisionPlanner {
         var context = draft.context();
         long from = stack.current().map(StackRevision::number).orElse(0L);
         // An abort or automatic rollback must still end the release, so it names what it cannot restore.
-        List<String> unrestored = Stream.concat(
+        List<String> unrestored = Stream.of(
+                        keptRepairs.stream(),
                         RecreatedNetworks.since(draft, target).stream().map(Refusal::message),
                         keptVolumes.stream()
                                 .map(name -> "volume " + name
                                         + " keeps its current driver and options, because its data is in that storage"))
+                .flatMap(notes -> notes)
                 .toList();
         // Nobody waits for the warnings of an automatic rollback, which is planned during a tick.
         boolean automatic = context.origin() instanceof RevisionOrigin.AutomaticRollback;

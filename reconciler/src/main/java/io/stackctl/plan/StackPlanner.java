@@ -105,9 +105,9 @@ public final class StackPlanner {
                     warnings(draft, after),
                     withoutRollbackStatus(draft, restarts(draft), applies));
         }
-        List<PlanStep> steps = Previews.steps(draft, after);
         var preDeploys = new PreDeploys(draft);
         var changes = preDeploys.changes(stack(draft, revision(draft, from + 1, preDeploys.deferredUpdate())));
+        List<PlanStep> steps = Previews.steps(draft, after);
         return new StackPlan(
                 draft.spec().name(),
                 PlanId.of(draft),

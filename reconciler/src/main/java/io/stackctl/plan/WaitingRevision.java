@@ -68,8 +68,9 @@ public final class WaitingRevision {
     /** Starts the {@link PreDeployDependencies} that are ready to start. The plan is empty if there are none. */
     public static Planned dependencies(Release release, Instant now, Birth rolloutStart) {
         var waiting = new WaitingRevision(release, false, now, rolloutStart);
-        for (var key : new PreDeployDependencies(release).readyToStart()) {
-            if (PreDeployDependencies.isNew(release, key)) {
+        var dependencies = new PreDeployDependencies(release);
+        for (var key : dependencies.readyToStart()) {
+            if (PreDeployDependencies.isNew(release, key) || dependencies.isRepair(key)) {
                 waiting.apply(key);
             } else {
                 release.service(key.service()).ifPresent(waiting::startOrResume);

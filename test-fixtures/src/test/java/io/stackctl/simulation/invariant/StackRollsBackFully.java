@@ -44,8 +44,13 @@ final class StackRollsBackFully implements Invariant {
                 boolean manual = !failed.services().containsValue(service.spec())
                         && (failed.services().containsValue(key)
                                 || Scaling.only(world.state.spec(key), world.state.spec(service)));
+                boolean keptRepair = current.message().contains("service " + service.name() + " keeps its update")
+                        && current.services().containsValue(service.spec());
                 Violation.unless(
-                        changedSince || manual || world.state.spec(service).equals(world.state.spec(key)),
+                        changedSince
+                                || manual
+                                || keptRepair
+                                || world.state.spec(service).equals(world.state.spec(key)),
                         "%s does not match revision %s: %s",
                         name,
                         target.number(),

@@ -96,6 +96,11 @@ public final class Operator {
         return model(stack).verdict;
     }
 
+    /** The warnings in the plan of the last deploy or rollback of the stack. */
+    public List<String> warnings(String stack) {
+        return model(stack).warnings;
+    }
+
     /** Returns whether the command was accepted. */
     public boolean run(OperatorCommand command) {
         if (!(command instanceof OperatorCommand.Wait)) {

@@ -34,7 +34,7 @@ public sealed interface OperatorCommand {
         }
 
         /** Leaves a service of the file out, as an inactive profile or {@code --service} does. */
-        Deploy skipping(String service) {
+        public Deploy skipping(String service) {
             var services = new TreeMap<>(file.services());
             services.remove(service);
             var rest = new StackFile(file.stack(), services, file.password(), file.internal());

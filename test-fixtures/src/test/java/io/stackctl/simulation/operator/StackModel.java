@@ -31,6 +31,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -41,6 +43,7 @@ public final class StackModel implements Invariant {
     static final String RUN = "-run-";
 
     private static final Pattern FAILED = Pattern.compile("revision (\\d+) failed");
+    private static final Pattern REPAIR = Pattern.compile("service (\\S+) is failing, so it is updated before");
     private static final Pattern BACK_ON =
             Pattern.compile("rolled back to revision (\\d+)|revision (\\d+) was left unchanged");
 
@@ -50,12 +53,19 @@ public final class StackModel implements Invariant {
     /** How the last wait ended. */
     Optional<Verdict> verdict = Optional.empty();
 
+    /** The warnings in the plan of the last deploy or rollback. */
+    List<String> warnings = List.of();
+
     private final World world;
     private final String stack;
     private final ManualChanges manual = new ManualChanges();
     private final Migrations migrations;
     private final RunningServices running;
     private final SortedMap<Long, StackFile> files = new TreeMap<>();
+
+    /** The services whose repair a plan has announced since the last converged deploy. They keep it if the release is canceled. */
+    private final SortedSet<String> repaired = new TreeSet<>();
+
     private Optional<Wait> wait = Optional.empty();
     private Optional<OperatorCommand.Deploy> canary = Optional.empty();
     private Optional<StackId> deployedStack = Optional.empty();
@@ -96,6 +106,11 @@ public final class StackModel implements Invariant {
         }
         adoptLeftovers(plan);
         files.put(plan.to(), file);
+        warnings = plan.warnings();
+        warnings.stream()
+                .map(REPAIR::matcher)
+                .filter(Matcher::lookingAt)
+                .forEach(found -> repaired.add(found.group(1)));
         deployedAt = world.now;
         migrations.expect(file, plan);
         canary = Optional.empty();
@@ -139,6 +154,7 @@ public final class StackModel implements Invariant {
 
     /** {@code aborts}: it gives an unfinished release up, which keeps replica counts and removals. */
     void rolledBack(StackPlan plan, boolean aborts) {
+        warnings = plan.warnings();
         if (aborts) {
             manual.stopped.clear();
         } else {
@@ -345,6 +361,7 @@ public final class StackModel implements Invariant {
         }
         Violation.unless(result == StackRevision.Result.SETTLED, "exit code 0, but the revision is %s", result);
         converged = revision;
+        repaired.retainAll(deploy.skipped());
         mayLackObject = false;
     }
 
@@ -379,7 +396,9 @@ public final class StackModel implements Invariant {
                 .filter(_ -> !unfinished)
                 .ifPresent(file -> file.byFullName()
                         .forEach((name, wanted) -> Violation.unless(
-                                manual.everChanged.contains(name) || running.matches(name, wanted),
+                                manual.everChanged.contains(name)
+                                        || repaired.contains(name)
+                                        || running.matches(name, wanted),
                                 "exit code 3, but %s does not run %s",
                                 name,
                                 wanted)));

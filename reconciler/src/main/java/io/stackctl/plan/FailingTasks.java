@@ -1,0 +1,91 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.release.Release;
+import io.stackctl.rollout.RestartRules;
+import io.stackctl.rollout.SlotHealth;
+import io.stackctl.rollout.Thresholds;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.ServiceSpec;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Recognizes a service that is down because of its own tasks, as opposed to a stop or the loss of a node. */
+final class FailingTasks {
+    private final ClusterState state;
+    private final Service service;
+    private final ServiceSpec spec;
+    private final Instant now;
+
+    private FailingTasks(ClusterState state, Service service, Instant now) {
+        this.state = state;
+        this.service = service;
+        this.spec = state.spec(service);
+        this.now = now;
+    }
+
+    /** The failing task of each slot that has one. Empty if any replica works, or may still work on a lost node. */
+    static List<Task> ifNoneWorks(ClusterState state, Service service, Instant now) {
+        return new FailingTasks(state, service, now).find();
+    }
+
+    private List<Task> find() {
+        List<Place> places = Place.all(state.tasks().of(service.id())).stream()
+                .filter(Place::inUse)
+                .toList();
+        if (service.stopped()
+                || !SlotHealth.isLongRunning(spec)
+                || places.stream().anyMatch(this::works)) {
+            return List.of();
+        }
+        return places.stream()
+                .flatMap(place -> failingTask(place).stream())
+                .filter(this::isOnReadyNode)
+                .toList();
+    }
+
+    private boolean works(Place place) {
+        return place.occupants().stream()
+                .anyMatch(task -> task.phase() == Phase.RUNNING
+                        && !task.status().unhealthy()
+                        && !task.status().processExited()
+                        && !isInCrashLoop(place, task));
+    }
+
+    /** A task without a health check counts as running between its crashes. */
+    private boolean isInCrashLoop(Place place, Task task) {
+        return hasCrashedRepeatedly(task) && SlotHealth.isOnProbation(spec, place, task, now);
+    }
+
+    /** One crash is enough if it has failed the rollout. */
+    private boolean hasCrashedRepeatedly(Task task) {
+        return SlotHealth.restarts(task) >= Thresholds.CRASH_LOOP
+                || Release.failure(service).isPresent();
+    }
+
+    private Optional<Task> failingTask(Place place) {
+        Task task = place.finalAttempt().orElse(place.newest());
+        if (RestartRules.isStoppedByClient(task)) {
+            return Optional.empty();
+        }
+        boolean neverCameUp =
+                task.phase() == Phase.STARTING && Release.failure(service).isPresent();
+        if (task.phase().failure() || task.status().unhealthy() || neverCameUp) {
+            return Optional.of(task);
+        }
+        boolean followsFailure = task.alive() && task.attempts().consecutive() > 0;
+        return followsFailure ? Optional.of(SlotHealth.previousExit(place, task).orElse(task)) : Optional.empty();
+    }
+
+    private boolean isOnReadyNode(Task task) {
+        return task.node()
+                .flatMap(state.nodes()::get)
+                .filter(node -> node.status().state() == Node.State.READY)
+                .isPresent();
+    }
+}
