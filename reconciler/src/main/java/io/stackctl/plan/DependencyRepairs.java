@@ -5,9 +5,13 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.release.Release;
+import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
+import io.stackctl.spec.ContentVersion;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
 import java.util.Collection;
@@ -76,20 +80,58 @@ final class DependencyRepairs {
                 .anyMatch(entry -> entry.getValue() == Condition.COMPLETED && key.equals(services.get(entry.getKey())));
     }
 
-    /** Another service that would lose a published port or its storage to the repair, and must run until the commands succeed. */
+    /** A service that must stay as it is until the commands succeed, but whose port, storage or files the repair would change. */
     static Optional<Service> obstacle(Release release, SpecKey key) {
         ClusterState state = release.cluster();
         ServiceSpec wanted = state.spec(key);
         ServiceSpec running = state.spec(release.service(key.service()).orElseThrow());
-        var slot = new Slot.Replica(1);
-        List<WrittenStorage> added = WrittenStorage.of(wanted, slot).stream()
-                .filter(storage -> !storage.isWrittenBy(running, slot))
-                .toList();
         return release.owned()
                 .filter(other -> !other.preDeploy() && !other.id().equals(key.service()))
-                .filter(other -> added.stream().anyMatch(storage -> storage.isWrittenBy(state.spec(other), slot))
-                        || other.ports().stream()
-                                .anyMatch(taken -> wanted.ports().stream().anyMatch(taken::overlaps)))
+                .filter(other -> takesPortOf(wanted, other)
+                        || takesStorageOf(running, wanted, state.spec(other))
+                        || (replacesFilesOf(running, wanted, state.spec(other)) && isInUse(release, other)))
                 .findFirst();
+    }
+
+    private static boolean takesPortOf(ServiceSpec wanted, Service other) {
+        return other.ports().stream().anyMatch(taken -> wanted.ports().stream().anyMatch(taken::overlaps));
+    }
+
+    private static boolean takesStorageOf(ServiceSpec running, ServiceSpec wanted, ServiceSpec other) {
+        var slot = new Slot.Replica(1);
+        return WrittenStorage.of(wanted, slot).stream()
+                .anyMatch(storage -> !storage.isWrittenBy(running, slot) && storage.isWrittenBy(other, slot));
+    }
+
+    /** A task writes its revision's project files to their volume when it starts, where every service that mounts it sees them. */
+    static boolean replacesFilesOf(ServiceSpec running, ServiceSpec wanted, ServiceSpec other) {
+        return ArchiveConfigs.projectVolumes(wanted.container()).stream()
+                .map(MountSpec.Volume::name)
+                .filter(volume -> !mountsOf(other, volume).isEmpty())
+                .anyMatch(volume -> !filesFor(running, volume).containsAll(filesFor(wanted, volume)));
+    }
+
+    private static List<ContentVersion> filesFor(ServiceSpec spec, Optional<String> volume) {
+        List<String> targets =
+                mountsOf(spec, volume).stream().map(MountSpec::target).toList();
+        return spec.container().configs().stream()
+                .filter(config -> ArchiveConfigs.isSynced(config) && targets.contains(config.target()))
+                .flatMap(config -> config.version().stream())
+                .toList();
+    }
+
+    private static List<MountSpec.Volume> mountsOf(ServiceSpec spec, Optional<String> volume) {
+        return ArchiveConfigs.projectVolumes(spec.container()).stream()
+                .filter(mount -> mount.name().equals(volume))
+                .toList();
+    }
+
+    /** New files cannot disturb a service that is not running, or that is failing itself. */
+    private static boolean isInUse(Release release, Service service) {
+        ClusterState state = release.cluster();
+        return !service.stopped()
+                && SlotHealth.isLongRunning(state.spec(service))
+                && FailingTasks.ifNoneWorks(state, service, release.revision().at())
+                        .isEmpty();
     }
 }

@@ -124,7 +124,7 @@ final class PreDeploys {
             Optional<Service> obstacle = DependencyRepairs.obstacle(release, key);
             if (obstacle.isPresent()) {
                 warnings.add(
-                        "service %s is failing, but cannot be updated before %s, because it takes a published port or storage from %s; if the command needs it, deploy the repair first, with the services that have a command unchanged"
+                        "service %s is failing, but cannot be updated before %s, because that would change a published port, a volume or project files that %s uses; if the command needs it, first deploy these two services alone, with --no-deps and --service"
                                 .formatted(name, commands, obstacle.get().name()));
                 return;
             }
