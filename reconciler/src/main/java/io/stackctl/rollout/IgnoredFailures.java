@@ -10,7 +10,9 @@ import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.release.Release;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.spec.Mode;
+import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -59,7 +61,20 @@ public final class IgnoredFailures {
             return true;
         }
         // The schema stays ahead until the next release, and a start or a restart runs the migration again.
-        return (inRollback || rollback.isPresent()) && Migrations.isMigration(state, service);
+        return (inRollback || rollback.isPresent())
+                && (Migrations.isMigration(state, service) || hasCompletedBefore(state, service));
+    }
+
+    /** A project may keep a migration that no service awaits. Only an earlier run shows that it is meant to exit. */
+    private static boolean hasCompletedBefore(ClusterState state, Service service) {
+        ServiceSpec spec = state.spec(service);
+        return ProjectLifecycle.applies(spec)
+                && spec.restart().condition() != Restart.Condition.ANY
+                && spec.ports().isEmpty()
+                && state.tasks()
+                        .of(service.id())
+                        .values()
+                        .anyMatch(task -> task.phase() == Phase.COMPLETE && spec.keepsTasksOf(state.spec(task.spec())));
     }
 
     /** In a stack, a migration that is not a job can outlast its own rollout. */

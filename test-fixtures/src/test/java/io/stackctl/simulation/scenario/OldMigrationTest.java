@@ -2,6 +2,8 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
@@ -188,6 +190,33 @@ class OldMigrationTest {
     void aServerThatIsNotRestartedFailsTheRollback() {
         steps.deploy("migrate good:1 replicas=1 no-restart");
         steps.deploy("migrate good:2 replicas=1 no-restart");
+
+        steps.accepted(new OperatorCommand.Rollback("a", 0));
+        refuseSchema();
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Failed.class);
+    }
+
+    @Test
+    void aProjectServiceThatNobodyAwaitsIsAMigrationIfItsVersionHasCompleted() {
+        int usualHistory = ClusterSettings.INITIAL.taskHistory();
+        world.leader.request(new Change.PutSettings(world.state.settings().withTaskHistory(usualHistory)));
+        for (String image : List.of("good:1", "good:2")) {
+            steps.deploy("migrate " + image + " replicas=1 one-shot lifecycle", "web " + image + " lifecycle");
+            steps.scenario.comesToRest();
+        }
+
+        steps.accepted(new OperatorCommand.Rollback("a", 0));
+        refuseSchema();
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
+        assertOldVersionServes();
+    }
+
+    @Test
+    void aProjectServerThatIsNotRestartedFailsTheRollback() {
+        steps.deploy("migrate good:1 replicas=1 no-restart lifecycle");
+        steps.deploy("migrate good:2 replicas=1 no-restart lifecycle");
 
         steps.accepted(new OperatorCommand.Rollback("a", 0));
         refuseSchema();
