@@ -171,6 +171,55 @@ class TranscriptsTest {
         assertTranscript("status-paused", run(4, List.of("status", "shop")));
     }
 
+    @Test
+    void aRollbackWhoseOldMigrationFails() throws IOException {
+        deploy(0, withMigration(1, "good"));
+        deploy(0, withMigration(2, "good"));
+        world.nodeBehaviors.put(new NodeId("m2"), "broken");
+        manager.writeLog("unknown schema version");
+
+        String rollback = run(0, List.of("rollback", "shop"));
+        world.settle(Duration.ofMinutes(30));
+
+        assertTranscript("rollback-old-migration", rollback + run(0, List.of("status", "shop")));
+    }
+
+    @Test
+    void aFailedMigrationServiceIsNotDown() throws IOException {
+        deploy(0, withMigration(1, "good"));
+        String deploy = deploy(4, withMigration(2, "broken"));
+        world.settle(Duration.ofMinutes(30));
+
+        assertThat(deploy + run(4, List.of("status", "shop")))
+                .contains("Serving:  web 1 of 1")
+                .doesNotContainIgnoringCase("down");
+    }
+
+    @Test
+    void anUnchangedProjectRunsItsMigrationWithoutScaling() throws IOException {
+        deploy(0, withMigration(1, "good"), "--project");
+
+        assertThat(deploy(0, withMigration(1, "good"), "--project"))
+                .contains("ended tasks start again")
+                .doesNotContain("replicas 0 -> 1");
+    }
+
+    private static String withMigration(int version, String behavior) {
+        return """
+                services:
+                  migrate:
+                    image: shop/web:%d
+                    command: [behave, %s]
+                    labels: {exits: "true"}
+                    deploy: {placement: {constraints: [node.hostname==m2]}}
+                  web:
+                    image: shop/web:%1$d
+                    command: [behave, good]
+                    depends_on: {migrate: {condition: service_completed_successfully}}
+                    deploy: {placement: {constraints: [node.hostname==m1]}}
+                """.formatted(version, behavior);
+    }
+
     private static String web(int version, String behavior, int replicas) {
         return """
                 services:

@@ -16,6 +16,8 @@ import io.stackctl.cli.progress.ReportBlock;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.report.Expectation;
@@ -29,6 +31,7 @@ import io.stackctl.report.RolloutWaits;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.report.Verdict;
+import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.StackPhase;
@@ -38,8 +41,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Waits for a deploy or a change to one service. Prints each status as it arrives until {@link Verdict} reports an
@@ -282,6 +287,7 @@ public final class DeployWait {
         Optional<Task> failed = report.cause().flatMap(FailureCause::task);
         List<String> log = failed.isPresent() ? logs.tail(failed.get(), failures.firstLike(failed.get())) : List.of();
         printRepeatCounts();
+        warnAboutIgnoredFailures();
         warnAboutNodes();
         context.printNotice(firstLine);
         List<String> block = ReportBlock.lines(report, log);
@@ -313,9 +319,23 @@ public final class DeployWait {
             printMessage(Expectation.unchangedMessage(expected.uncheckedServices()));
         }
         printer.end();
+        warnAboutIgnoredFailures();
         warnAboutNodes();
         printer.onFinished(Optional.empty());
         return ExitCode.SUCCESS;
+    }
+
+    /** Explains why a failure that this command has shown did not fail it. */
+    private void warnAboutIgnoredFailures() {
+        Set<TaskId> seen =
+                failures.witnessed().stream().map(found -> found.task().id()).collect(Collectors.toSet());
+        last.stream()
+                .flatMap(status -> status.services().stream())
+                .filter(service -> service.tasks().stream()
+                        .anyMatch(task -> IgnoredFailures.isMarked(task) && seen.contains(task.id())))
+                .forEach(service -> context.printNotice(
+                        "warning: " + service.shortName() + " has failed; " + TaskWarning.IGNORED_FAILURE.text()
+                                + ". Check that with: stackctl logs --tail 20 " + service.name()));
     }
 
     /**
