@@ -69,6 +69,22 @@ class OldMigrationTest {
 
     @ParameterizedTest
     @EnumSource
+    void theRejectedReleaseMigratesAgainWhenItIsDeployedAgain(Shape shape) {
+        rollBackSecondRelease(shape);
+        steps.outcome();
+        var began = world.now;
+
+        assertThat(deploy(shape, "good:2", "good:2")).isInstanceOf(Verdict.Converged.class);
+
+        Task migration = tasks("migrate").getLast();
+        assertThat(migration.phase()).isEqualTo(Phase.COMPLETE);
+        assertThat(migration.createdAt()).isAfterOrEqualTo(began);
+        assertThat(serving())
+                .allMatch(task -> !task.createdAt().isBefore(migration.status().at()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void theMigrationOfTheNextDeployMustSucceed(Shape shape) {
         rollBackSecondRelease(shape);
         steps.outcome();
