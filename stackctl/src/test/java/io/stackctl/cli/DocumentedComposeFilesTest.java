@@ -21,7 +21,8 @@ class DocumentedComposeFilesTest {
     private static final List<String> TESTED_ELSEWHERE =
             List.of("docs/reference/diagnostics.md", "docs/reference/extensions.md");
 
-    private static final Pattern PROJECT_PATH = Pattern.compile("docs/(guides|reference)/project|samples/project/");
+    private static final Pattern PROJECT_PATH =
+            Pattern.compile("docs/(guides|reference)/project|docs/guides/run-migrations|samples/project/");
     private static final Pattern SERVICES = Pattern.compile("(?m)^services:");
     private static final Pattern REFERENCED_FILE = Pattern.compile("file: \\./([\\w.-]+)");
 
