@@ -14,6 +14,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.port.TargetPorts;
 import io.stackctl.rollout.FormerAddresses;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.RunOnce;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -182,13 +183,13 @@ final class UnreferencedObjects {
     }
 
     /**
-     * Removes stack secrets and configs that no retained revision or spec references. Waits for a grace period, because
-     * a deploy may be about to use them.
+     * Removes temporary and stack-owned secrets and configs that no retained revision or spec references. Waits for a
+     * grace period, because a deploy or a run may be about to use them.
      */
     static void removeSecretsAndConfigs(TickDraft draft) {
         var references = new References(draft);
         for (var secret : draft.state().secrets()) {
-            if (secret.stack().isPresent()
+            if ((secret.stack().isPresent() || secret.labels().containsKey(RunOnce.TEMPORARY_LABEL))
                     && draft.reconciles(secret.stack())
                     && isOldEnough(draft, secret.createdAt())
                     && !references.contains(secret)) {
@@ -196,7 +197,7 @@ final class UnreferencedObjects {
             }
         }
         for (var config : draft.state().configs()) {
-            if (config.stack().isPresent()
+            if ((config.stack().isPresent() || config.labels().containsKey(RunOnce.TEMPORARY_LABEL))
                     && draft.reconciles(config.stack())
                     && isOldEnough(draft, config.createdAt())
                     && !references.contains(config)) {

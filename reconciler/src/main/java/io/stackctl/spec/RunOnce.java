@@ -12,6 +12,9 @@ public final class RunOnce {
     /** The service label that names the service from which this one was derived. */
     public static final String SOURCE_LABEL = "io.stackctl.derived-from";
 
+    /** Marks a secret or config that is removed once no service uses it. The value is the name of the one that it stands in for. */
+    public static final String TEMPORARY_LABEL = "io.stackctl.temporary-copy-of";
+
     private static final String STACK_LABELS = "com.docker.stack.";
 
     private static final String OWN_LABELS = "io.stackctl.";

@@ -5,10 +5,13 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
+import io.stackctl.cluster.Grant;
 import io.stackctl.node.agent.ProcessCluster;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Map;
@@ -44,6 +47,18 @@ public record ProcessRun(int code, String out, String err) {
     /** Runs the command with terminals on stdin and stdout, so a person is present unless the variables include CI. */
     static ProcessRun interactively(ProcessCluster cluster, Map<String, String> variables, String... arguments) {
         return run(cluster::channel, variables, new ByteArrayOutputStream(), Terminals.STDIN_AND_STDOUT, arguments);
+    }
+
+    /** Runs the command with a client certificate that has this grant. */
+    static ProcessRun as(Grant grant, ProcessCluster cluster, Map<String, String> variables, String... arguments) {
+        Supplier<ManagedChannel> channels = () -> {
+            try {
+                return cluster.channelAs(grant);
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        };
+        return run(channels, variables, new ByteArrayOutputStream(), Terminals.NONE, arguments);
     }
 
     /** For a command that connects only once. It closes the channel. */

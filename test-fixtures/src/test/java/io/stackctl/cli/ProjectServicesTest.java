@@ -2,17 +2,23 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.StoredConfig;
+import io.stackctl.cluster.StoredSecret;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.control.request.Lookup;
+import io.stackctl.node.docker.RegistryImage;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
 import io.stackctl.spec.ContainerSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +30,10 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -52,11 +61,18 @@ class ProjectServicesTest {
 
     private final FakeVolumes volumes = new FakeVolumes(() -> directory);
     private final Map<String, String> variables = new HashMap<>();
+    private final Map<String, String> digests = new ConcurrentHashMap<>();
+    private volatile CompletableFuture<Boolean> registryResponds = CompletableFuture.completedFuture(true);
     private ProcessCluster cluster;
+
+    private Optional<RegistryImage> lookUp(String image) {
+        registryResponds.join();
+        return Optional.ofNullable(digests.get(image)).map(digest -> new RegistryImage(digest, List.of()));
+    }
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new ProcessCluster(directory);
+        cluster = new ProcessCluster(directory, (image, _) -> lookUp(image));
         cluster.engine().addImage("app:1");
         cluster.engine().addImage("app:2");
         cluster.engine().useVolumes(volumes);
@@ -199,6 +215,126 @@ class ProjectServicesTest {
         assertThat(container("new").configs()).isEqualTo(container("shop_web").configs());
         assertThat(service("web").spec()).isEqualTo(before.spec());
         assertThat(history()).hasSize(1);
+    }
+
+    private String publish(String digit) {
+        String digest = "sha256:" + digit.repeat(64);
+        digests.put("app:1", digest);
+        cluster.engine().addImage("app:1@" + digest);
+        return "app:1@" + digest;
+    }
+
+    @Test
+    void runWarnsOfAMovedTagAndDoesNotWaitForASilentRegistry() throws IOException {
+        write("services: {web: {<<: *app, configs: [motd], ports: ['80']}}\nconfigs: {motd: {content: hello}}");
+        String first = publish("a");
+        run(0, "deploy --project --timeout 60s");
+        assertThat(run(0, "run -d web").err()).isEmpty();
+
+        String second = publish("b");
+        run(0, "stop");
+        assertThat(run(0, "run -d --name old web").err()).contains("app:1 now refers to another");
+        run(0, "run -d --name new --build web");
+        assertThat(container("old").image()).isEqualTo(first);
+        assertThat(container("new").image()).isEqualTo(second);
+        assertThat(container("shop_web").image()).isEqualTo(first);
+        assertThat(service("web").stopped()).isTrue();
+
+        registryResponds = new CompletableFuture<>();
+        try {
+            assertThat(run(0, "run -d web").err()).contains("could not be checked");
+        } finally {
+            registryResponds.complete(true);
+        }
+    }
+
+    @Test
+    void runBuildGetsTemporaryCopiesOfChangedSecretsAndUploads() throws IOException {
+        Path scripts = Files.createDirectory(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("1.sql"), "one");
+        Files.writeString(directory.resolve("token"), "first");
+        write("services: {web: {<<: *app, secrets: [token], volumes: ['./scripts:/scripts:ro']}}\n"
+                + "secrets: {token: {file: token}}");
+        run(0, UP);
+        ContainerSpec deployed = container("shop_web");
+        run(0, "run -d --name same --build web");
+        assertThat(container("same").secrets()).isEqualTo(deployed.secrets());
+        assertThat(container("same").configs()).isEqualTo(deployed.configs());
+
+        Files.writeString(scripts.resolve("2.sql"), "two");
+        Files.writeString(directory.resolve("token"), "second");
+        run(0, "run -d --name new --build web");
+        assertThat(container("new").secrets().getFirst().name()).startsWith("run-");
+        assertThat(container("new").configs())
+                .singleElement()
+                .matches(ArchiveConfigs::isArchive)
+                .isNotIn(deployed.configs());
+        assertThat(container("shop_web")).isEqualTo(deployed);
+        assertThat(history()).hasSize(1);
+
+        cluster.skipTime(Limits.UNUSED_CONTENT_AGE);
+        run(0, "service rm same");
+        assertThat(contentNames()).hasSize(4);
+        run(0, "service rm new");
+        Await.until(
+                "the copies are removed",
+                Duration.ofMinutes(1),
+                () -> contentNames().size() == 2);
+        assertThat(contentNames()).allMatch(name -> name.startsWith("shop_"));
+    }
+
+    private List<String> contentNames() {
+        return Stream.concat(
+                        cluster.state().secrets().values().map(StoredSecret::name),
+                        cluster.state().configs().values().map(StoredConfig::name))
+                .toList();
+    }
+
+    @Test
+    void theDeployRoleCanCompareAndRunTheFileButGainsNoPrivilege() throws IOException {
+        Path scripts = Files.createDirectory(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("1.sql"), "one");
+        Files.writeString(directory.resolve("token"), "first");
+        String services = "services: {web: {<<: *app, secrets: [token], volumes: ['./scripts:/scripts:ro']}}\n"
+                + "secrets: {token: {file: token}}";
+        write(services);
+        publish("a");
+        runAsDeployer(0, "deploy --project --timeout 60s");
+        assertThat(runAsDeployer(0, "run -d web").err()).isEmpty();
+
+        Files.writeString(scripts.resolve("2.sql"), "two");
+        Files.writeString(directory.resolve("token"), "second");
+        publish("b");
+        assertThat(runAsDeployer(0, "run -d web").err()).contains("now refers to another");
+        runAsDeployer(0, "run -d --build web");
+
+        write(services.replace("<<: *app", "<<: *app, cap_add: [SYS_ADMIN]"));
+        assertThat(runAsDeployer(1, "run -d --build web").err()).contains("SYS_ADMIN");
+    }
+
+    private ProcessRun runAsDeployer(int code, String line) {
+        var grant = new Grant(Grant.Role.DEPLOY, List.of("shop"), List.of());
+        var result = ProcessRun.as(grant, cluster, variables, line.split(" ", -1));
+        assertThat(result.code()).as("%s: %s", line, result).isEqualTo(code);
+        return result;
+    }
+
+    @Test
+    void runBuildDoesNotWriteChangedFilesToTheVolumeOfTheService() throws IOException {
+        Path site = Files.createDirectory(directory.resolve("site"));
+        Files.writeString(site.resolve("index.html"), "one");
+        write("services: {web: {<<: *app, volumes: [{type: bind, source: ./site, target: /site, x-bind: sync}]}}");
+        run(0, UP + " -d");
+        run(0, "run -d --build web");
+        Files.writeString(site.resolve("index.html"), "two");
+        assertThat(run(1, "run -d --build web").err()).contains("/site would be written to the service's volume");
+    }
+
+    @Test
+    void runBuildRefusesToCreateANetwork() throws IOException {
+        run(0, UP);
+        write("services: {web: {<<: *app, networks: [extra]}}\nnetworks: {extra: {}}");
+        assertThat(run(1, "run -d --build web").err()).contains("shop_extra does not exist yet", "deploy first");
     }
 
     @Test

@@ -75,7 +75,9 @@ public enum Feature {
     /** A node records whose writes a copy of a volume has taken over, and names the copies that it deletes at once. */
     COPY_LINEAGE(13),
     /** A drain moves a project's server whose file has no {@code restart} key. */
-    DRAINED_SERVERS(13);
+    DRAINED_SERVERS(13),
+    /** A manager accepts temporary secrets, configs and uploads for a one-off service, and removes them afterward. */
+    RUN_CONTENTS(13);
 
     private final int format;
 

@@ -1,5 +1,6 @@
 package io.stackctl.node.control.api;
 
+import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.RequestId;
@@ -9,6 +10,12 @@ import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.LabelContent;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.spec.ContentVersion;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.archive.ArchiveLimits;
+import io.stackctl.spec.archive.InvalidArchive;
+import io.stackctl.wire.ArchiveCodec;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.CreateContentReply;
 import io.stackctl.wire.proto.CreateContentRequest;
@@ -32,16 +39,39 @@ final class ContentCalls {
 
     CreateContentReply create(CreateContentRequest message, ObjectKind kind)
             throws StatusException, InterruptedException {
+        var labels = Pairs.fromMessages(message.getLabelsList());
+        boolean isTemporaryArchive = kind == ObjectKind.CONFIG
+                && labels.containsKey(RunOnce.TEMPORARY_LABEL)
+                && message.getTemplateDriver().equals(ArchiveConfigs.DRIVER);
         var request = new ContentRequests.Create(
                 new RequestId(message.getRequestId()),
                 kind,
                 message.getName(),
-                Pairs.fromMessages(message.getLabelsList()),
+                labels,
                 Bytes.of(message.getContent().toByteArray()),
-                Optional.of(message.getTemplateDriver()).filter(driver -> !driver.isEmpty()));
+                Optional.of(message.getTemplateDriver()).filter(driver -> !driver.isEmpty()),
+                isTemporaryArchive ? Optional.of(verifyArchive(message)) : Optional.empty());
         var id = parts.submit(request, message.getPartOfStack())
                 .orElseGet(() -> ContentListings.idOf(publisher.state(), kind, message.getName()));
         return CreateContentReply.newBuilder().setId(id).build();
+    }
+
+    /** Runs outside the control loop, because it unpacks the archive. */
+    private static ContentVersion verifyArchive(CreateContentRequest message) throws StatusException {
+        if (message.getContent().size() > ArchiveLimits.STACK_BYTES) {
+            throw invalidArchive(message, "it is larger than " + ArchiveLimits.STACK_BYTES + " bytes");
+        }
+        try {
+            return ArchiveCodec.verify(message.getContent().toByteArray());
+        } catch (InvalidArchive invalid) {
+            throw invalidArchive(message, String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private static StatusException invalidArchive(CreateContentRequest message, String reason) {
+        return Status.INVALID_ARGUMENT
+                .withDescription("config " + message.getName() + " is not a valid archive of project files: " + reason)
+                .asException();
     }
 
     RemoveContentsReply remove(RemoveContentsRequest message, ObjectKind kind)

@@ -30,15 +30,30 @@ public final class ContentRequests {
 
     private ContentRequests() {}
 
-    /** Creates a secret or config. Returns its ID, or empty for a retry of a completed request. */
+    /**
+     * Creates a secret or config. Returns its ID, or empty for a retry of a completed request.
+     *
+     * @param archive the version of the content, if it has been verified as an archive of project files
+     */
     public record Create(
             RequestId id,
             ObjectKind kind,
             String name,
             SortedMap<String, String> labels,
             Bytes content,
-            Optional<String> templating)
+            Optional<String> templating,
+            Optional<ContentVersion> archive)
             implements Request<Optional<String>> {
+        public Create(
+                RequestId id,
+                ObjectKind kind,
+                String name,
+                SortedMap<String, String> labels,
+                Bytes content,
+                Optional<String> templating) {
+            this(id, kind, name, labels, content, templating, Optional.empty());
+        }
+
         @Override
         public String reason() {
             return "create " + kind.text() + " " + name;
@@ -66,7 +81,7 @@ public final class ContentRequests {
                     kind,
                     name,
                     labels,
-                    version.templated(templating),
+                    archive.orElse(version.templated(templating)),
                     stored,
                     new PlanContext(context.now(), context.ids(), "", "", Optional.empty()));
             return switch (outcome) {
@@ -88,6 +103,9 @@ public final class ContentRequests {
                         RequestError.Kind.INVALID,
                         "invalid name, only 64 [a-zA-Z0-9-_.] characters allowed, and the start and end character must"
                                 + " be [a-zA-Z0-9]"));
+            }
+            if (archive.isPresent()) {
+                return Optional.empty();
             }
             if (templating.isPresent() && !templating.get().equals(ContentVersion.GOLANG)) {
                 return Optional.of(RequestError.of(

@@ -16,14 +16,11 @@ import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.report.ServiceState;
-import io.stackctl.spec.ContentVersion;
-import io.stackctl.spec.FileReference;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLabels;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -40,8 +37,11 @@ final class FileVersion {
         this.deployed = deployed;
     }
 
+    /** The spec, whose secrets and configs are complete only once {@code contents} is applied to it. */
+    record Built(ServiceSpec spec, RunContents contents) {}
+
     /** Builds and uploads the image. The managers keep it for as long as a one-off service names it. */
-    ServiceSpec build(FileSelection files, boolean registryAuth)
+    Built build(FileSelection files, boolean registryAuth)
             throws CommandException, ClusterException, InterruptedException {
         if (!ServiceInFile.filesApplyTo(context, files, deployed)) {
             throw CommandException.error("--build needs the compose file of service " + deployed.name()
@@ -55,33 +55,50 @@ final class FileVersion {
         PreparedDeploy prepared =
                 input.prepare(context, stack, true, "", new Requests.DeploySettings("", Optional.empty(), 0));
         try {
-            return resolve(prepared.buildAndUpload(context, client, ProjectImages.Delivery.CLUSTER, false)
+            return resolve(withoutPorts(prepared)
+                    .buildAndUpload(context, client, ProjectImages.Delivery.CLUSTER, false)
                     .request());
         } catch (ClusterException refused) {
             throw prepared.withLocations(context, refused);
         }
     }
 
-    private ServiceSpec resolve(Requests.Deploy request)
-            throws CommandException, ClusterException, InterruptedException {
+    /** The command publishes no port, so a port that another service has yet to give up must not stop it. */
+    private static PreparedDeploy withoutPorts(PreparedDeploy prepared) {
+        StackSpec stack = prepared.request().stack();
+        return prepared.withRequest(prepared.request()
+                .withStack(
+                        stack.withServices(List.of(stack.services().getFirst().withPorts(List.of())))));
+    }
+
+    private Built resolve(Requests.Deploy request) throws CommandException, ClusterException, InterruptedException {
         ServiceSpec spec = request.stack().services().getFirst();
         Responses.Preview preview = client.plan(request);
         requireSameStorage(spec);
-        requireDeployedObjects(preview.plan());
+        requireDeployedNetworks(preview.plan());
+        var contents = new RunContents(client, deployed.spec(), request, preview.plan());
+        Optional<String> obstacle = contents.obstacle(spec);
+        if (obstacle.isPresent()) {
+            throw needsDeploy(obstacle.get());
+        }
         if (preview.uncheckedServices().contains(spec.name())) {
             context.printNotice("WARNING: the registry did not resolve "
                     + spec.container().image() + ", so the command may get an older image of that name");
         }
-        return withDeployedLease(withStoredFiles(withImage(spec, preview.plan())));
+        return new Built(withDeployedLease(withImage(spec, preview.plan())), contents);
     }
 
     /** The service's image after the plan; empty if the plan keeps it. */
     static Optional<String> changedImage(StackPlan plan, String service) {
+        return changedField(plan, service, "image");
+    }
+
+    static Optional<String> changedField(StackPlan plan, String service, String path) {
         return plan.steps().stream()
                 .filter(step -> step.subject().kind() == ObjectKind.SERVICE
                         && step.subject().name().equals(service))
                 .flatMap(step -> step instanceof PlanStep.Change change ? change.fields().stream() : Stream.empty())
-                .filter(field -> field.path().equals("image"))
+                .filter(field -> field.path().equals(path))
                 .flatMap(field -> field.after().stream())
                 .findFirst();
     }
@@ -103,10 +120,10 @@ final class FileVersion {
         }
     }
 
-    private void requireDeployedObjects(StackPlan plan) throws CommandException {
+    private void requireDeployedNetworks(StackPlan plan) throws CommandException {
         for (PlanStep step : plan.steps()) {
-            if (step instanceof PlanStep.Create || step instanceof PlanStep.NewVersion) {
-                throw needsDeploy(step.subject() + " is new or has changed");
+            if (step instanceof PlanStep.Create && step.subject().kind() == ObjectKind.NETWORK) {
+                throw needsDeploy(step.subject() + " does not exist yet");
             }
         }
     }
@@ -115,29 +132,6 @@ final class FileVersion {
         return CommandException.error("run --build cannot use the file's version of service " + deployed.name()
                 + " without changing the stack, because " + obstacle
                 + "; deploy first, or let the deploy run the command with x-pre-deploy");
-    }
-
-    /** Pins the stack's current versions, because a name alone means the newest, which a rollback may have rejected. */
-    private ServiceSpec withStoredFiles(ServiceSpec spec) throws ClusterException, InterruptedException {
-        var container = spec.container();
-        if (container.secrets().isEmpty() && container.configs().isEmpty()) {
-            return spec;
-        }
-        StackSpec current = client.revisions().describe(deployed.stackName().orElseThrow());
-        var secrets = new TreeMap<String, ContentVersion>();
-        current.secrets().forEach(secret -> secret.version().ifPresent(version -> secrets.put(secret.name(), version)));
-        var configs = new TreeMap<String, ContentVersion>();
-        current.configs().forEach(config -> config.version().ifPresent(version -> configs.put(config.name(), version)));
-        return spec.withContainer(
-                container.withFiles(pinned(container.secrets(), secrets), pinned(container.configs(), configs)));
-    }
-
-    private static List<FileReference> pinned(List<FileReference> files, Map<String, ContentVersion> versions) {
-        return files.stream()
-                .map(file -> Optional.ofNullable(versions.get(file.name()))
-                        .map(file::pinned)
-                        .orElse(file))
-                .toList();
     }
 
     /** A standby that the file no longer declares can still take over, so the command must still stop before that. */

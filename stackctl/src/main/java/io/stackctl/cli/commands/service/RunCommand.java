@@ -155,17 +155,21 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
             return Optional.empty();
         }
         ServiceState service = found.get();
-        ServiceSpec spec =
-                build ? new FileVersion(context, client, service).build(files, registryAuth) : service.spec();
         if (!build) {
             warnOfAnotherImage(client, service);
+            startDependencies(client, service.stackName(), service.spec());
+            return Optional.of(service.spec());
         }
-        if (!noDependencies
-                && ProjectLifecycle.applies(spec)
-                && service.stackName().isPresent()) {
-            new RunDependencies(context, client, service.stackName().get()).startFor(spec);
+        FileVersion.Built built = new FileVersion(context, client, service).build(files, registryAuth);
+        startDependencies(client, service.stackName(), built.spec());
+        return Optional.of(built.contents().applyTo(built.spec()));
+    }
+
+    private void startDependencies(ClusterClient client, Optional<String> stack, ServiceSpec spec)
+            throws CommandException, ClusterException, InterruptedException {
+        if (!noDependencies && ProjectLifecycle.applies(spec) && stack.isPresent()) {
+            new RunDependencies(context, client, stack.get()).startFor(spec);
         }
-        return Optional.of(spec);
     }
 
     private void warnOfAnotherImage(ClusterClient client, ServiceState service) throws InterruptedException {
