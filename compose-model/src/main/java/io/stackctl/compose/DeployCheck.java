@@ -9,6 +9,7 @@ import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.diagnostic.Suggestion;
+import io.stackctl.spec.AddressText;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Lease;
 import io.stackctl.spec.PortSpec;
@@ -242,7 +243,7 @@ final class DeployCheck {
     }
 
     private static String duplicatePortRemedy(Port first, Port second) {
-        return first.hostAddress().equals(second.hostAddress())
+        return AddressText.ofPort(first.hostAddress()).equals(AddressText.ofPort(second.hostAddress()))
                 ? "remove one entry, or give it a different published port"
                 : "a service can publish a port on one address or on all; give each address a different published port,"
                         + " or keep one entry without an address, which opens the port on all addresses";

@@ -17,7 +17,8 @@ import java.util.Set;
  * but stackctl applies.
  */
 final class KeyEffects {
-    private static final String SAME_NETWORK = "services on the same network can reach each other on any port";
+    private static final String SAME_NETWORK =
+            "put both services on one network, and add any other name under its `aliases`";
     private static final String CPU_LIMIT_REMEDY = "set `deploy.resources.limits.cpus`";
     private static final String LOCAL_ONLY = "it applies only to local development with docker compose";
 
@@ -68,11 +69,23 @@ final class KeyEffects {
             entry("userns_mode", "only `host` is supported"),
             entry("uts", "only `host` is supported"));
 
-    /** Compose Specification keys that Docker rejects rather than ignores. */
-    private static final Set<String> REJECTED_BY_DOCKER = Set.of("cgroup", "pull_policy", "uts");
+    /** The keys that Docker ignores and that change a container's isolation, so that a migrated stack needs a review. */
+    private static final Set<String> CHANGES_ISOLATION = Set.of(
+            "cgroup_parent",
+            "cgroupns_mode",
+            "devices",
+            "ipc",
+            "network_mode",
+            "pid",
+            "privileged",
+            "security_opt",
+            "userns_mode");
 
-    static final Map<String, String> DEPRECATED =
-            Map.of("container_name", "container names are generated for each task", "expose", SAME_NETWORK);
+    static final Map<String, String> DEPRECATED = Map.of(
+            "container_name",
+            "remove it and connect to the service by its name, or deploy with `--project` to make it an alias",
+            "expose",
+            "remove it; services on the same network can reach each other on any port");
 
     private final Reading reading;
     private final Diagnostics.Collector diagnostics;
@@ -102,6 +115,9 @@ final class KeyEffects {
                     || (project.isPresent() && project.get().report(reader, entry))) {
                 continue;
             }
+            if (reading != Reading.DOCKER_STACK && isRedundant(reader, key)) {
+                continue;
+            }
             if (IGNORED.containsKey(key)) {
                 warn(entry, Code.IGNORED_KEY, IGNORED.getOrDefault(key, ""));
             } else if (DEPRECATED.containsKey(key)) {
@@ -113,11 +129,6 @@ final class KeyEffects {
         checkRestart(reader);
         checkDns(reader);
         reader.section("networks").entries().forEach(this::checkAttachment);
-        reader.items("volumes").stream()
-                .flatMap(mount -> ValueReader.asMapping(mount).stream())
-                .flatMap(mount -> mount.entry("consistency").stream())
-                .filter(_ -> project.isEmpty())
-                .forEach(entry -> warn(entry, Code.IGNORED_KEY, "it does not apply to Linux"));
         if (reading != Reading.DOCKER_STACK
                 && reader.has("network_mode")
                 && reader.has("ports")
@@ -132,6 +143,17 @@ final class KeyEffects {
         }
     }
 
+    /** Whether the key asks only for what every stack has: services reach each other by name, on any port. */
+    private static boolean isRedundant(ValueReader service, String key) {
+        return key.equals("expose")
+                || (key.equals("links") && service.texts(key).stream().noneMatch(KeyEffects::hasAlias));
+    }
+
+    private static boolean hasAlias(String link) {
+        String[] names = link.split(":", 2);
+        return names.length > 1 && !names[0].equals(names[1]);
+    }
+
     /**
      * Reports a key that {@code docker stack} ignores and stackctl applies. The message must end with " is honoured",
      * because the CLI strips that suffix to build its notes about these keys.
@@ -142,10 +164,14 @@ final class KeyEffects {
             warn(entry, Code.IGNORED_KEY, "docker stack ignores it");
         } else if (!AccessBinder.supports(reader, key)) {
             warn(entry, Code.IGNORED_KEY, HONORED.getOrDefault(key, ""));
-        } else if (!REJECTED_BY_DOCKER.contains(key)) {
-            diagnostics.add(Diagnostic.at(
-                            entry.key().span(), Code.NOW_HONOURED, "`" + key + "` of `" + service + "` is honoured")
-                    .withLabel("docker stack ignores it"));
+        } else if (CHANGES_ISOLATION.contains(key)) {
+            diagnostics.add(
+                    Diagnostic.at(
+                                    entry.key().span(),
+                                    Code.NOW_HONOURED,
+                                    "`" + key + "` of `" + service + "` is honoured")
+                            .withLabel(
+                                    "docker stack ignores it, and it changes the container's isolation; remove it unless the service needs it"));
         }
     }
 
@@ -166,20 +192,12 @@ final class KeyEffects {
     }
 
     private void checkAttachment(Yaml.Entry network) {
-        ValueReader.asMapping(network.value()).ifPresent(attachment -> {
-            attachment
-                    .entry("ipv6_address")
-                    .ifPresent(entry -> warn(
-                            entry,
-                            Code.IGNORED_KEY,
-                            "the IPv6 address is derived from the IPv4 address; set `ipv4_address` instead"));
-            attachment
-                    .entry("ipv4_address")
-                    .filter(_ -> reading != Reading.DOCKER_STACK && project.isEmpty())
-                    .ifPresent(entry -> diagnostics.add(
-                            Diagnostic.at(entry.key().span(), Code.NOW_HONOURED, "`ipv4_address` is honoured")
-                                    .withLabel("docker stack ignores it")));
-        });
+        ValueReader.asMapping(network.value())
+                .flatMap(attachment -> attachment.entry("ipv6_address"))
+                .ifPresent(entry -> warn(
+                        entry,
+                        Code.IGNORED_KEY,
+                        "the IPv6 address is derived from the IPv4 address; set `ipv4_address` instead"));
     }
 
     /**

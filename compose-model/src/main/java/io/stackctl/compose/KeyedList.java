@@ -3,12 +3,14 @@ package io.stackctl.compose;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.spec.AddressText;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Service lists that are merged by key when two files define the service. Later entries win, even over earlier entries
@@ -55,23 +57,36 @@ enum KeyedList {
         Map<Object, Yaml> kept = new LinkedHashMap<>();
         for (Yaml item : list.items()) {
             boolean mount = attribute.equals(VOLUMES.attribute) && item instanceof Yaml.Mapping;
-            Object key = mount ? VOLUMES.key(item) : JsonView.of(item);
+            Object key = mount ? VOLUMES.key(item) : identity(attribute, item);
             kept.put(key, item);
         }
         return new Yaml.Sequence(List.copyOf(kept.values()), list.span());
+    }
+
+    /** A value that is equal for entries that differ at most in the spelling of a port's address. */
+    private static Object identity(String attribute, Yaml item) {
+        if (!attribute.equals(PORTS.attribute) || !(item instanceof Yaml.Mapping port)) {
+            return JsonView.of(item);
+        }
+        Optional<String> address = AddressText.ofPort(ValueReader.of(port).text(PortNormalizer.HOST_IP));
+        return List.of(address, JsonView.of(port.without(PortNormalizer.HOST_IP)));
     }
 
     Yaml collapse(Yaml.Sequence list, Diagnostics.Collector diagnostics) {
         Map<String, Yaml> byKey = new LinkedHashMap<>();
         for (Yaml item : list.items()) {
             Yaml replaced = byKey.put(key(item), item);
-            if (replaced != null && replaced.span().source() == item.span().source()) {
+            if (replaced != null
+                    && replaced.span().source() == item.span().source()
+                    && !identity(attribute, replaced).equals(identity(attribute, item))) {
                 diagnostics.add(Diagnostic.at(
                                 replaced.span(),
                                 Code.COLLAPSED_ENTRY,
                                 "this `" + attribute
                                         + "` entry is dropped: when several files define a service, only the last entry with the same `"
                                         + keyName + "` is kept")
+                        .withLabel("to keep both, list `" + attribute
+                                + "` only in the last file that defines this service")
                         .withRelated(item.span(), "replaced by this entry"));
             }
         }

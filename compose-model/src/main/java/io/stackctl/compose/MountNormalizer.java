@@ -12,6 +12,9 @@ import java.util.Optional;
 /** Normalizes a service volume to long syntax and makes host paths absolute. */
 final class MountNormalizer {
     private static final String CREATE_HOST_PATH = "create_host_path";
+    /** These tune Docker Desktop, and no engine on Linux does anything with them. */
+    private static final List<String> CONSISTENCY_OPTIONS = List.of("cached", "consistent", "delegated");
+
     private static final ValueNormalizer LONG_SYNTAX = Normalizers.mapping(Map.ofEntries(
             Map.entry("type", Normalizers::text),
             Map.entry("source", Normalizers::text),
@@ -53,8 +56,7 @@ final class MountNormalizer {
                 .map(ValueReader::of)
                 .filter(reader -> reader.text("type").equals(Optional.of("bind")))
                 .flatMap(reader -> reader.located("source"))
-                .ifPresent(source ->
-                        BindWarnings.check(source.value(), value instanceof Yaml.Scalar, source.span(), context));
+                .ifPresent(source -> BindWarnings.check(source.value(), source.span(), context));
         return mount.flatMap(ValueReader::asMapping).flatMap(mapping -> withAbsoluteSource(mapping, context));
     }
 
@@ -68,12 +70,14 @@ final class MountNormalizer {
                         .filter(option -> option.equalsIgnoreCase("z") && context.reading() == Reading.PROJECT)
                         .findFirst();
                 parsed.ignored().stream()
-                        .filter(option -> !selinux.equals(Optional.of(option)))
+                        .filter(option -> !selinux.equals(Optional.of(option)) && !CONSISTENCY_OPTIONS.contains(option))
                         .forEach(option -> context.warn(
                                 span,
                                 Code.IGNORED_KEY,
                                 "volume option `" + option + "` is not supported",
-                                "it is ignored"));
+                                option.equalsIgnoreCase("z")
+                                        ? "deploy with `--project` to relabel the source for SELinux, or remove the option"
+                                        : "correct or remove it"));
                 Yaml.Mapping mount = longForm(parsed, span);
                 if (selinux.isPresent() && parsed.bind()) {
                     mount = Trees.put(mount, List.of("bind", "selinux"), Yaml.Scalar.text(selinux.get(), span));

@@ -118,7 +118,11 @@ final class Normalizers {
             if (context.reading() != Reading.DOCKER_STACK) {
                 return normalizer.apply(value, context);
             }
-            context.warn(value.span(), Code.IGNORED_KEY, "this value is not supported here", "it is ignored");
+            context.warn(
+                    value.span(),
+                    Code.IGNORED_KEY,
+                    "this value is not supported here",
+                    "remove it, or deploy without `--compat`");
             return Optional.empty();
         };
     }
@@ -217,7 +221,10 @@ final class Normalizers {
                         .ifPresent(value -> entries.add(new Yaml.Entry(entry.key(), value)));
             } else if (!key.startsWith("x-")) {
                 context.warn(
-                        entry.key().span(), Code.IGNORED_KEY, "`" + key + "` is not supported here", "it is ignored");
+                        entry.key().span(),
+                        Code.IGNORED_KEY,
+                        "`" + key + "` is not supported here",
+                        "it is ignored; remove it");
             }
         });
         return Yaml.Mapping.of(entries, mapping.span());

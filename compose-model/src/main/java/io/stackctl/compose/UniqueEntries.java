@@ -1,5 +1,6 @@
 package io.stackctl.compose;
 
+import io.stackctl.spec.AddressText;
 import io.stackctl.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,6 @@ final class UniqueEntries {
             "dns",
             "dns_opt",
             "dns_search",
-            "extra_hosts",
             "group_add",
             "links",
             "security_opt",
@@ -37,6 +37,8 @@ final class UniqueEntries {
                 result = unique(result, key, item -> identity.apply(ValueReader.of((Yaml.Mapping) item)));
             } else if (key.equals("devices")) {
                 result = unique(result, key, UniqueEntries::device);
+            } else if (key.equals("extra_hosts")) {
+                result = unique(result, key, UniqueEntries::host);
             } else if (STRING_LIST_KEYS.contains(key)) {
                 result = unique(result, key, Normalizers::textOrEmpty);
             }
@@ -58,6 +60,12 @@ final class UniqueEntries {
                 .orElseGet(() -> Normalizers.textOrEmpty(item));
     }
 
+    private static Object host(Yaml item) {
+        String text = Normalizers.textOrEmpty(item);
+        int addressStart = text.indexOf(':') + 1;
+        return text.substring(0, addressStart) + AddressText.canonical(text.substring(addressStart));
+    }
+
     private static String target(ValueReader use) {
         return use.text("target").or(() -> use.text("source")).orElse("");
     }
@@ -68,8 +76,7 @@ final class UniqueEntries {
      */
     private static Object port(ValueReader port) {
         return List.of(
-                port.text(PortNormalizer.HOST_IP)
-                        .filter(address -> !address.equals("0.0.0.0") && !address.equals("::")),
+                AddressText.ofPort(port.text(PortNormalizer.HOST_IP)),
                 port.text("published"),
                 port.text("target"),
                 port.text("protocol").orElse("tcp"));

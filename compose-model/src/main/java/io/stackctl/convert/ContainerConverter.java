@@ -24,6 +24,7 @@ import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Converts a service's container settings to a container spec. */
 final class ContainerConverter {
@@ -38,17 +39,20 @@ final class ContainerConverter {
         this.reading = reading;
         this.scope = scope;
         this.file = file;
-        this.mounts = new MountConverter(scope, file, diagnostics);
+        this.mounts = new MountConverter(scope, file, reading, diagnostics);
         this.secrets = new SecretConverter(scope);
     }
 
     ContainerSpec convert(Service service) {
+        var converted = mounts.convert(service);
+        var labels = new TreeMap<>(scope.labels(service.labels()));
+        labels.putAll(converted.labels());
         var spec = new ContainerSpec(
                 image(service),
                 command(service.command(), service.hooks(), hasLiteralBraces(service)),
                 naming(service),
-                scope.labels(service.labels()),
-                mounts.convert(service),
+                labels,
+                converted.mounts(),
                 secrets.convert(service.secrets(), file.secrets()),
                 secrets.convert(service.configs(), file.configs()),
                 service.healthcheck().map(ContainerConverter::healthcheck),

@@ -3,6 +3,8 @@ package io.stackctl.convert;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.compose.model.ImageReference;
 import io.stackctl.option.ContainerOption;
+import io.stackctl.option.LabelSetting;
+import io.stackctl.option.TmpfsOptions;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
@@ -15,6 +17,8 @@ import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -127,7 +131,19 @@ final class ContainerExport {
         if (!spec.stopGrace().equals(Defaults.STOP_GRACE)) {
             body.put("stop_grace_period", GoDurations.print(spec.stopGrace()));
         }
-        JsonFields.pairs(body, "labels", new StackScope(names.stack()).userLabels(spec.labels()));
+        JsonFields.pairs(body, "labels", labels());
+    }
+
+    /** Omits the labels that {@link #mounts} writes as options. */
+    private SortedMap<String, String> labels() {
+        var labels = new TreeMap<>(new StackScope(names.stack()).userLabels(spec.labels()));
+        for (var mount : spec.mounts()) {
+            if (mount instanceof MountSpec.Tmpfs tmpfs) {
+                TmpfsOptions.of(tmpfs, spec.labels())
+                        .ifPresent(_ -> labels.remove(LabelSetting.TMPFS_OPTIONS.label(tmpfs.target())));
+            }
+        }
+        return labels;
     }
 
     private static void variable(ObjectNode environment, String variable) {
@@ -165,14 +181,15 @@ final class ContainerExport {
     }
 
     /**
-     * Writes the mounts. A tmpfs mount with a mode must go under the service's {@code tmpfs} key, whose mounts are
+     * Writes the mounts. A tmpfs mount with a mode or options must go under the service's {@code tmpfs} key, whose mounts are
      * ordered after those under {@code volumes}. All later tmpfs mounts go there too, to keep their order.
      */
     private void mounts() {
         boolean useShortSyntax = false;
         for (var mount : spec.mounts()) {
-            useShortSyntax |=
-                    mount instanceof MountSpec.Tmpfs tmpfs && tmpfs.mode().isPresent();
+            useShortSyntax |= mount instanceof MountSpec.Tmpfs tmpfs
+                    && (tmpfs.mode().isPresent()
+                            || TmpfsOptions.of(tmpfs, spec.labels()).isPresent());
             if (useShortSyntax && mount instanceof MountSpec.Tmpfs tmpfs) {
                 body.withArray("/tmpfs").add(shortSyntax(tmpfs));
             } else {
@@ -181,12 +198,9 @@ final class ContainerExport {
         }
     }
 
-    private static String shortSyntax(MountSpec.Tmpfs tmpfs) {
-        return tmpfs.target() + ":size=" + tmpfs.sizeBytes()
-                + tmpfs.mode()
-                        .map(mode -> ",mode=" + Integer.toOctalString(mode))
-                        .orElse("")
-                + (tmpfs.readOnly() ? ",ro" : "");
+    private String shortSyntax(MountSpec.Tmpfs tmpfs) {
+        var options = TmpfsOptions.text(tmpfs, spec.labels());
+        return options.isEmpty() ? tmpfs.target() : tmpfs.target() + ":" + options;
     }
 
     private void add(ArrayNode mounts, MountSpec mount) {

@@ -1,46 +1,64 @@
 package io.stackctl.convert;
 
-import io.stackctl.compose.Sizes;
+import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Mount;
 import io.stackctl.compose.model.Service;
 import io.stackctl.compose.model.Volume;
-import io.stackctl.diagnostic.Code;
-import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.MountSpec;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Converts {@code volumes} and {@code tmpfs} of services. */
 final class MountConverter {
-    private static final int OCTAL = 8;
-
     private final StackScope scope;
     private final ComposeFile file;
+    private final Reading reading;
     private final Diagnostics.Collector diagnostics;
 
-    MountConverter(StackScope scope, ComposeFile file, Diagnostics.Collector diagnostics) {
+    MountConverter(StackScope scope, ComposeFile file, Reading reading, Diagnostics.Collector diagnostics) {
         this.scope = scope;
         this.file = file;
+        this.reading = reading;
         this.diagnostics = diagnostics;
     }
 
-    List<MountSpec> convert(Service service) {
+    /** {@code labels} are the container labels that hold the options of the mounts. */
+    record Converted(List<MountSpec> mounts, SortedMap<String, String> labels) {}
+
+    Converted convert(Service service) {
         List<MountSpec> mounts = new ArrayList<>();
+        SortedMap<String, String> labels = new TreeMap<>();
         service.mounts().forEach(mount -> mounts.add(convert(mount)));
-        for (Located<String> tmpfs : service.tmpfs()) {
-            MountSpec mount = tmpfs(tmpfs);
-            if (mounts.stream().noneMatch(other -> other.target().equals(mount.target()))) {
-                mounts.add(mount);
+        for (TmpfsEntry entry : tmpfsEntries(service)) {
+            String target = entry.mount().target();
+            if (mounts.stream().noneMatch(other -> other.target().equals(target))) {
+                mounts.add(entry.mount());
+                entry.options()
+                        .filter(_ -> reading != Reading.DOCKER_STACK)
+                        .ifPresent(options -> labels.put(LabelSetting.TMPFS_OPTIONS.label(target), options));
             }
         }
-        return mounts;
+        return new Converted(mounts, labels);
+    }
+
+    /** As in Compose, the last entry for a path wins, so that an override file can change its options. */
+    private Collection<TmpfsEntry> tmpfsEntries(Service service) {
+        Map<String, TmpfsEntry> byTarget = new LinkedHashMap<>();
+        for (Located<String> text : service.tmpfs()) {
+            TmpfsEntry entry = TmpfsEntry.parse(text, diagnostics);
+            byTarget.put(entry.mount().target(), entry);
+        }
+        return byTarget.values();
     }
 
     private MountSpec convert(Mount mount) {
@@ -100,29 +118,5 @@ final class MountConverter {
                 subpath,
                 labels,
                 driver);
-    }
-
-    /** Parses {@code path:options}, with the options {@code size=64m}, {@code mode=1777} and {@code ro}. */
-    private MountSpec tmpfs(Located<String> tmpfs) {
-        int colon = tmpfs.value().indexOf(':');
-        String path = colon < 0 ? tmpfs.value() : tmpfs.value().substring(0, colon);
-        boolean readOnly = false;
-        long size = 0;
-        Optional<Integer> mode = Optional.empty();
-        for (String option : (colon < 0 ? "" : tmpfs.value().substring(colon + 1)).split(",", -1)) {
-            OptionalLong bytes = option.startsWith("size=") ? Sizes.parse(option.substring(5)) : OptionalLong.empty();
-            if (option.equals("ro")) {
-                readOnly = true;
-            } else if (bytes.isPresent()) {
-                size = bytes.getAsLong();
-            } else if (option.matches("mode=[0-7]{1,4}")) {
-                mode = Optional.of(Integer.parseInt(option.substring(5), OCTAL));
-            } else if (!option.isEmpty() && !option.equals("rw")) {
-                diagnostics.add(
-                        Diagnostic.at(tmpfs.span(), Code.IGNORED_KEY, "the tmpfs option `" + option + "` has no effect")
-                                .withLabel("the supported options are size, mode and ro"));
-            }
-        }
-        return new MountSpec.Tmpfs(path, readOnly, size, mode);
     }
 }

@@ -26,12 +26,8 @@ final class PortConverter {
                 port.published().map(Long::intValue).filter(published -> published != 0),
                 EnumKeywords.constant(List.of(PortSpec.Protocol.values()), port.protocol(), Defaults.PROTOCOL),
                 EnumKeywords.constant(List.of(PortSpec.PublishMode.values()), port.mode(), Defaults.PUBLISH_MODE),
-                port.hostAddress().filter(address -> !isWildcard(address)),
+                port.hostAddress(),
                 port.parkTimeout().map(Located::value),
                 port.proxyProtocol().isPresent());
-    }
-
-    private static boolean isWildcard(String address) {
-        return address.equals("0.0.0.0") || address.equals("::");
     }
 }

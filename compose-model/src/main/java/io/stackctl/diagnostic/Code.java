@@ -81,6 +81,7 @@ public enum Code {
     EMPTY_VALUE_FILLED(Severity.WARNING),
     AWAITED_SERVICE_RESTARTS(Severity.WARNING),
     LOCAL_BIND(Severity.WARNING),
+    /** No longer reported, because a deploy looks for bind sources on the nodes. */
     BIND_NOT_CREATED(Severity.NOTE),
     UNCLEAR_BIND(Severity.ERROR),
     INVALID_BIND(Severity.ERROR),

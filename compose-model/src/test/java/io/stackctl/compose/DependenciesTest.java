@@ -38,12 +38,10 @@ class DependenciesTest {
     }
 
     @Test
-    void theyAreNotedAsHonoredAndWhatIsNotIsReported() {
+    void onlyWhatIsNotHonoredIsReported() {
         ComposeLoader.Loaded loaded = load(BOTH_FORMS, Reading.STACKCTL);
 
-        assertThat(loaded.diagnostics().notes())
-                .extracting(Diagnostic::message)
-                .containsExactly("`depends_on` of `web` is honoured", "`depends_on` of `worker` is honoured");
+        assertThat(loaded.diagnostics().notes()).isEmpty();
         assertThat(loaded.diagnostics().warnings())
                 .extracting(Diagnostic::message)
                 .containsExactly("`restart` of a dependency has no effect in a stack");

@@ -89,6 +89,27 @@ class MergerTest {
     }
 
     @Test
+    void theRemedyForALostEntryKeepsIt() {
+        String ports = "ports: ['443:443/tcp', '443:443/udp']";
+
+        assertThat(load(service(ports), service("tty: true"))
+                        .diagnostics()
+                        .warnings()
+                        .getFirst()
+                        .label())
+                .contains("to keep both, list `ports` only in the last file that defines this service");
+        assertThat(load(service("tty: true"), service(ports)).diagnostics().all())
+                .isEmpty();
+    }
+
+    @Test
+    void anEntryThatDiffersOnlyInSpellingIsNotLost() {
+        var loaded = load(service("ports: ['[::1]:80:80', '[0:0:0:0:0:0:0:1]:80:80']"), service("tty: true"));
+
+        assertThat(loaded.diagnostics().all()).isEmpty();
+    }
+
+    @Test
     void anErrorIsShownInTheFileThatCausedIt() {
         ComposeLoader.Shown loaded = load(service("tty: true"), service("tyy: true"));
 

@@ -338,9 +338,7 @@ class ProjectTranslatorTest {
                         web("build: ., volumes: ['./site:/site', '/srv/data:/data', '/etc/localtime:/etc/localtime']"))
                 .diagnostics()
                 .all();
-        assertThat(found)
-                .map(Diagnostic::code)
-                .containsExactly(Code.IGNORED_KEY, Code.LOCAL_BIND, Code.BIND_NOT_CREATED);
+        assertThat(found).map(Diagnostic::code).containsExactly(Code.IGNORED_KEY, Code.LOCAL_BIND);
         assertThat(found)
                 .allMatch(diagnostic -> diagnostic.label().orElseThrow().contains("--project"));
     }

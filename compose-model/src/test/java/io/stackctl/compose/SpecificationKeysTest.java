@@ -113,8 +113,7 @@ class SpecificationKeysTest {
                 .containsExactly(
                         "`privileged` of `web` is honoured",
                         "`pid` of `web` is honoured",
-                        "`devices` of `web` is honoured",
-                        "`shm_size` of `web` is honoured");
+                        "`devices` of `web` is honoured");
     }
 
     @Test

@@ -51,7 +51,7 @@ class StackExportTest {
                   - {type: volume, source: shared, target: /shared}
                   - {type: volume, target: /scratch}
                   - {type: tmpfs, target: /cache, tmpfs: {size: 1000000}}
-                tmpfs: ["/run:size=64m,mode=1777", "/tmp"]
+                tmpfs: ["/run:size=64m,mode=1777", "/tmp", "/work:uid=33,exec,size=10%"]
                 secrets:
                   - key
                   - {source: outer, target: /etc/outer, uid: "33", mode: 0400}

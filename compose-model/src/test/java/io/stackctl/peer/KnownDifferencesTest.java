@@ -182,10 +182,7 @@ class KnownDifferencesTest {
                 difference("`${A:+b}`, `${A+b}`", web("user: 'a${A:+b}'"), Set.of(INVALID_VARIABLE), Set.of()),
                 difference("`restart: no`", web("restart: 'no'"), Set.of(IGNORED_KEY), Set.of(IGNORED_KEY)),
                 difference(
-                        "`depends_on`",
-                        web("depends_on: [db]\n  db: {image: redis}"),
-                        Set.of(IGNORED_KEY),
-                        Set.of(NOW_HONOURED)),
+                        "`depends_on`", web("depends_on: [db]\n  db: {image: redis}"), Set.of(IGNORED_KEY), Set.of()),
                 difference(
                         "`version: \"2.4\"`",
                         "version: '2.4'\n" + web("init: true"),

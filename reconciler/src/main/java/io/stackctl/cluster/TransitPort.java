@@ -1,5 +1,6 @@
 package io.stackctl.cluster;
 
+import io.stackctl.spec.AddressText;
 import io.stackctl.spec.PortSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,10 @@ import java.util.function.Function;
 public record TransitPort(int number, int published, PortSpec.Protocol protocol, Optional<String> hostAddress) {
     public static final int FIRST = 1024;
     public static final int LAST = 65_535;
+
+    public TransitPort {
+        hostAddress = AddressText.ofPort(hostAddress);
+    }
 
     /** Indexes the transit ports of a service, which may publish thousands of ports, for a lookup by port. */
     public static Function<PortSpec, Optional<TransitPort>> lookup(List<TransitPort> numbers) {

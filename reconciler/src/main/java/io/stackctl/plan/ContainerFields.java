@@ -1,6 +1,7 @@
 package io.stackctl.plan;
 
 import io.stackctl.option.ContainerOption;
+import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.DeviceRequest;
@@ -15,6 +16,8 @@ import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Lists the container fields of a spec for diffs. Changing any of them replaces tasks. */
 final class ContainerFields {
@@ -23,12 +26,16 @@ final class ContainerFields {
     static void add(Fields fields, ContainerSpec container) {
         fields.addReplacingTasks("image", container.image())
                 .addReplacingTasks("pull_policy", container.pull().name().toLowerCase(Locale.ROOT))
-                .addReplacingTasks("labels", container.labels())
+                .addReplacingTasks("labels", ordinaryLabels(container))
                 .addReplacingTasks("stop_signal", container.stopSignal())
                 .addReplacingTasks("stop_grace_period", Fields.duration(container.stopGrace()));
         command(fields, container.command());
         naming(fields, container.naming());
         container.mounts().forEach(mount -> fields.addReplacingTasks("volumes " + mount.target(), mount(mount)));
+        container
+                .labels()
+                .forEach((label, value) ->
+                        LabelSetting.fieldName(label).ifPresent(name -> fields.addReplacingTasks(name, value)));
         container.secrets().forEach(file -> fields.addReplacingTasks("secrets " + file.name(), file(file)));
         container.configs().forEach(file -> fields.addReplacingTasks("configs " + file.name(), file(file)));
         container.healthcheck().ifPresent(check -> healthcheck(fields, check));
@@ -39,6 +46,12 @@ final class ContainerFields {
                 .logDriver()
                 .ifPresent(driver -> fields.addReplacingTasks("logging.driver", driver.name())
                         .addReplacingTasks("logging.options", driver.options()));
+    }
+
+    private static SortedMap<String, String> ordinaryLabels(ContainerSpec container) {
+        var labels = new TreeMap<>(container.labels());
+        labels.keySet().removeIf(label -> LabelSetting.ofLabel(label).isPresent());
+        return labels;
     }
 
     private static void command(Fields fields, Command command) {

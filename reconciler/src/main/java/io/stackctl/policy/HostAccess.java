@@ -1,5 +1,7 @@
 package io.stackctl.policy;
 
+import io.stackctl.option.LabelSetting;
+import io.stackctl.option.TmpfsOptions;
 import io.stackctl.policy.Permission.Kind;
 import io.stackctl.spec.Hooks;
 import io.stackctl.spec.MountSpec;
@@ -58,6 +60,7 @@ final class HostAccess {
         access.check(container.privileges());
         access.check(container.access());
         container.mounts().forEach(access::check);
+        container.labels().forEach(access::checkSetting);
         hooksByComposeKey(container.command().hooks()).forEach((key, hooks) -> {
             if (hooks.stream().anyMatch(Hooks.Hook::privileged)) {
                 access.add(key, "", Kind.PRIVILEGED, "");
@@ -113,6 +116,23 @@ final class HostAccess {
         hooksByComposeKey.put("post_start", hooks.postStart());
         hooksByComposeKey.put("pre_stop", hooks.preStop());
         return hooksByComposeKey;
+    }
+
+    /** Refuses a setting or value that this version does not know, because a newer node might apply it. */
+    private void checkSetting(String label, String value) {
+        if (LabelSetting.isReserved(label)
+                && LabelSetting.ofLabel(label)
+                        .filter(setting -> isHarmless(setting, value))
+                        .isEmpty()) {
+            add("labels", label, Kind.LABEL, label + "=" + value);
+        }
+    }
+
+    private static boolean isHarmless(LabelSetting setting, String value) {
+        return switch (setting) {
+            // Even `suid` and `dev` allow only what the container's root file system already allows.
+            case TMPFS_OPTIONS -> TmpfsOptions.split(value).stream().allMatch(TmpfsOptions::isSupported);
+        };
     }
 
     private void check(Privileges privileges) {

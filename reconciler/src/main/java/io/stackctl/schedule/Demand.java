@@ -5,6 +5,7 @@ import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Vxlan;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.MountSpec;
@@ -93,9 +94,12 @@ public record Demand(
                                 .anyMatch(attachment -> attachment.network().equals(network.name())))
                         .map(Network::id)
                         .toList(),
-                SharedNamespaces.of(spec).isEmpty()
-                        ? format(spec.container())
-                        : Math.max(format(spec.container()), Feature.SHARED_NAMESPACES.format()));
+                format(spec));
+    }
+
+    private static int format(ServiceSpec spec) {
+        int format = Math.max(format(spec.container()), LabelSetting.requiredFormat(spec.container()));
+        return SharedNamespaces.of(spec).isEmpty() ? format : Math.max(format, Feature.SHARED_NAMESPACES.format());
     }
 
     private static int format(ContainerSpec container) {

@@ -18,16 +18,13 @@ public record HostPort(PortSpec.Protocol protocol, int port, String address) imp
     static List<HostPort> of(List<PortSpec> ports) {
         return ports.stream()
                 .filter(port -> port.mode() == PortSpec.PublishMode.HOST)
-                .flatMap(port ->
-                        port.published().map(number -> new HostPort(port.protocol(), number, address(port))).stream())
+                .flatMap(port -> port
+                        .published()
+                        .map(number -> new HostPort(
+                                port.protocol(), number, port.hostAddress().orElse("")))
+                        .stream())
                 .sorted()
                 .toList();
-    }
-
-    private static String address(PortSpec port) {
-        return port.hostAddress()
-                .filter(address -> !address.equals("0.0.0.0") && !address.equals("::"))
-                .orElse("");
     }
 
     boolean onEveryAddress() {

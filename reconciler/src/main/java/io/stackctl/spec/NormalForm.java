@@ -66,10 +66,17 @@ final class NormalForm {
         return new Naming(
                 nonEmpty(naming.hostname()),
                 nonEmpty(naming.domain()),
-                sorted(naming.hosts(), comparing(host -> host.name().toLowerCase(Locale.ROOT))),
-                naming.servers(),
+                sorted(hosts(naming), comparing(host -> host.name().toLowerCase(Locale.ROOT))),
+                naming.servers().stream().map(AddressText::canonical).toList(),
                 naming.search(),
                 options(naming.options()));
+    }
+
+    private static List<Naming.Host> hosts(Naming naming) {
+        return naming.hosts().stream()
+                .map(host -> new Naming.Host(host.name(), AddressText.canonical(host.address())))
+                .distinct()
+                .toList();
     }
 
     /** The engine mounts parents before their children, whatever the order of the request. */

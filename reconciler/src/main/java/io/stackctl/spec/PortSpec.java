@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param target the port inside the container
  * @param published the external port; empty to have the cluster assign one
- * @param hostAddress the address to listen on, such as {@code 127.0.0.1}; empty for all addresses
+ * @param hostAddress the address to listen on, such as {@code 127.0.0.1}; empty for all addresses. It is stored in its canonical spelling, so equal addresses are equal text
  * @param parkTimeout how long nodes hold a new connection while no task is serving; empty for the default
  * @param proxyProtocol whether each connection starts with a PROXY protocol version 2 header that carries the client's
  *     address
@@ -54,6 +54,10 @@ public record PortSpec(
     public enum PublishMode {
         INGRESS,
         HOST
+    }
+
+    public PortSpec {
+        hostAddress = AddressText.ofPort(hostAddress);
     }
 
     public PortSpec(

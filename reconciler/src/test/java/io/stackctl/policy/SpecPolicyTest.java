@@ -64,6 +64,22 @@ class SpecPolicyTest {
     }
 
     @Test
+    void onlyKnownLabelSettingsNeedNoPermission() {
+        var tmpfs = "io.stackctl.setting.tmpfs:/cache";
+
+        assertThat(needs(STATE, labeled(tmpfs, "exec,gid=33,uid=33"))).isEmpty();
+        assertThat(needs(STATE, labeled(tmpfs, "exec,rbind"))).containsExactly("label=" + tmpfs + "=exec,rbind");
+        assertThat(needs(STATE, labeled("io.stackctl.setting.later:", "1")))
+                .containsExactly("label=io.stackctl.setting.later:=1");
+    }
+
+    private static List<Change> labeled(String label, String value) {
+        var labels = new TreeMap<>(WEB.container().labels());
+        labels.put(label, value);
+        return put("shop", WEB.withContainer(WEB.container().withLabels(labels)));
+    }
+
+    @Test
     void aStacksOwnObjectsNeedNoPermission() {
         var spec = Records.with(
                         WEB,

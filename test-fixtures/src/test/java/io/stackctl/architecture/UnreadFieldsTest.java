@@ -44,7 +44,6 @@ class UnreadFieldsTest {
             "DeployScope.stacks",
             "NamedPipe.target",
             "StackSpec.externalNetworks",
-            "Tmpfs.target",
             "Valid.constraint");
 
     private static final Set<String> COMPARING =

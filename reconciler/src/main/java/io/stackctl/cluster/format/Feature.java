@@ -74,6 +74,8 @@ public enum Feature {
     PORT_EVIDENCE(13),
     /** A node records whose writes a copy of a volume has taken over, and names the copies that it deletes at once. */
     COPY_LINEAGE(13),
+    /** A node applies the tmpfs options that a container's labels hold. */
+    TMPFS_OPTIONS(13),
     /** A drain moves a project's server whose file has no {@code restart} key. */
     DRAINED_SERVERS(13),
     /** A manager accepts temporary secrets, configs and uploads for a one-off service, and removes them afterward. */

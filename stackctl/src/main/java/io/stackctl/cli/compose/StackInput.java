@@ -168,6 +168,12 @@ public final class StackInput {
             wholeStack = withProjectLabels(
                     wholeStack, file, Path.of(files.fileNames().getFirst()), target.format());
         }
+        if (SupportedSettings.anyIn(wholeStack)) {
+            var supported = new SupportedSettings(isProject() ? target.format() : lowestManagerFormat(context));
+            notes = notes.and(supported.warnings(selection.apply(wholeStack)));
+            wholeStack = supported.apply(wholeStack);
+        }
+
         var selected = selection.apply(wholeStack);
         var spec = isProject() && Feature.PROJECT_LABELS.existsIn(target.format())
                 ? BuildFingerprint.label(selected, wholeStack, file)
@@ -288,6 +294,13 @@ public final class StackInput {
 
     static StackSpec withProjectBehavior(StackSpec stack) {
         return StandbyLeases.apply(ProjectLifecycle.withLifecycleLabel(withPersistentAnonymousVolumes(stack)));
+    }
+
+    private static int lowestManagerFormat(CommandContext context)
+            throws CommandException, ClusterException, InterruptedException {
+        try (var client = context.connect()) {
+            return lowestManagerFormat(client);
+        }
     }
 
     private static int lowestManagerFormat(ClusterClient client) throws ClusterException, InterruptedException {

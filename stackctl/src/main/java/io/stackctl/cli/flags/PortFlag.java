@@ -30,7 +30,7 @@ final class PortFlag {
                 published(port.published()),
                 protocolOf(port.protocol()),
                 PortSpec.PublishMode.INGRESS,
-                port.address().filter(address -> !address.equals("0.0.0.0") && !address.equals("::")));
+                port.address());
     }
 
     private static PortSpec.Protocol protocolOf(String protocol) {

@@ -46,19 +46,8 @@ record NewPort(ServiceSpec service, PortSpec port) {
         var byNumber = held.collect(Collectors.groupingBy(PortSpec::published));
         return requested.stream()
                 .filter(candidate -> byNumber.getOrDefault(candidate.port.published(), List.of()).stream()
-                        .noneMatch(candidate::overlaps))
+                        .noneMatch(candidate.port::overlaps))
                 .toList();
-    }
-
-    private boolean overlaps(PortSpec held) {
-        return port.protocol() == held.protocol()
-                && (bindsAllAddresses(port)
-                        || bindsAllAddresses(held)
-                        || port.hostAddress().equals(held.hostAddress()));
-    }
-
-    private static boolean bindsAllAddresses(PortSpec port) {
-        return port.hostAddress().map(List.of("0.0.0.0", "::")::contains).orElse(true);
     }
 
     /** Whether a task of the service can be scheduled on that node. */

@@ -2,9 +2,11 @@ package io.stackctl.node.docker.container;
 
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.ContainerDefinition.FileBind;
+import io.stackctl.option.TmpfsOptions;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLabels;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,7 +23,7 @@ final class MountRequest {
                 case MountSpec.Bind bind ->
                     bind(host, mounts, bind, selinux ? relabeling(definition.spec(), bind) : Optional.empty());
                 case MountSpec.Volume volume -> volume(mounts, volume);
-                case MountSpec.Tmpfs tmpfs -> tmpfs(mounts, tmpfs);
+                case MountSpec.Tmpfs tmpfs -> tmpfs(host, mounts, tmpfs, definition.labels());
                 case MountSpec.NamedPipe pipe -> mount(mounts, "npipe", pipe).put("Source", pipe.source());
             }
         }
@@ -103,7 +105,12 @@ final class MountRequest {
                         .set("Options", ContainerRequest.map(driver.options())));
     }
 
-    private static void tmpfs(ArrayNode mounts, MountSpec.Tmpfs tmpfs) {
+    /** Only {@code HostConfig.Tmpfs}, which Compose also uses, accepts options such as {@code uid}. */
+    private static void tmpfs(ObjectNode host, ArrayNode mounts, MountSpec.Tmpfs tmpfs, Map<String, String> labels) {
+        if (TmpfsOptions.of(tmpfs, labels).isPresent()) {
+            host.withObjectProperty("Tmpfs").put(tmpfs.target(), TmpfsOptions.text(tmpfs, labels));
+            return;
+        }
         var options = mount(mounts, "tmpfs", tmpfs).putObject("TmpfsOptions");
         if (tmpfs.sizeBytes() > 0) {
             options.put("SizeBytes", tmpfs.sizeBytes());

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.AssignmentBuilder;
+import io.stackctl.fixtures.node.FakeRuntime;
+import io.stackctl.node.agent.task.ContainerDefinitions;
+import io.stackctl.node.agent.task.TaskTemplate;
 import io.stackctl.node.docker.ApiVersion;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.ContainerDefinition.Endpoint;
@@ -12,6 +15,7 @@ import io.stackctl.node.docker.ContainerDefinition.FileBind;
 import io.stackctl.node.docker.ContainerDefinition.Networking;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Immutable;
@@ -221,6 +225,22 @@ class ContainerRequestTest {
         assertThat(ContainerRequest.ignoredSettings(order, ApiVersion.PREFERRED, true))
                 .containsExactly(
                         "the container may be unable to read /a:b: the engine cannot set an SELinux label on a file whose path contains a colon");
+    }
+
+    @Test
+    void aTmpfsGetsItsSupportedOptionsEvenIfItsTargetIsATemplate() throws RuntimeFailure {
+        var task = AssignmentBuilder.task("t1")
+                .mount(new MountSpec.Tmpfs("/{{.Task.ID}}", true, 1024, Optional.of(0700)))
+                .mount(new MountSpec.Tmpfs("/plain", false, 0, Optional.empty()))
+                .label("io.stackctl.setting.tmpfs:/{{.Task.ID}}", "uid=33,rbind,exec")
+                .build();
+        var template = new TaskTemplate(task, OWNER.node(), () -> new FakeRuntime(OWNER).describe());
+
+        var host = ContainerRequest.of(ContainerDefinitions.of(task, OWNER, List.of(), List.of(), template), PLAIN)
+                .path("HostConfig");
+
+        assertThat(host.path("Tmpfs")).isEqualTo(json("{\"/t1\": \"size=1024,mode=700,ro,exec,uid=33\"}"));
+        assertThat(host.path("Mounts").findValuesAsString("Target")).containsExactly("/plain");
     }
 
     @Test
