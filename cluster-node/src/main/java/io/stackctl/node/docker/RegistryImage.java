@@ -23,6 +23,11 @@ public record RegistryImage(String digest, List<Platform> platforms) {
         platforms = List.copyOf(platforms);
     }
 
+    /** The engine reports no platform for a single manifest in the OCI format. */
+    public boolean hasKnownPlatform() {
+        return platforms.stream().anyMatch(platform -> !platform.architecture().isEmpty());
+    }
+
     /** Parses the engine's response, which has the same form for a single image and a manifest list. */
     public static RegistryImage read(String digest, JsonNode platforms) {
         var found = new LinkedHashSet<Platform>();

@@ -13,13 +13,19 @@ public final class RegistryLimits {
     /** The time for all lookups of one request. It must stay well below the two minutes that the CLI waits. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(90);
 
+    /** The time for a HEAD request and its authentication. With a lookup after it, it fits into {@link #REQUEST_TIMEOUT}. */
+    public static final Duration HEAD_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How long the later requests of a command reuse its lookups. It covers a build. */
+    public static final Duration COMMAND_LOOKUP_LIFETIME = Duration.ofMinutes(30);
+
     /** The maximum length of a registry's error message, in characters. */
     public static final int MAX_MESSAGE_LENGTH = 240;
 
     /** The minimum time between lookups of an image that the node already has. Registries limit request rates. */
     public static final Duration MIN_LOOKUP_INTERVAL = Duration.ofMinutes(1);
 
-    /** The number of images whose last lookup time a node remembers. */
+    /** The number of lookups that a node remembers. */
     public static final int MAX_CACHED_LOOKUPS = 256;
 
     /** The maximum length of encoded credentials. Tokens of the large cloud providers have a few thousand characters. */

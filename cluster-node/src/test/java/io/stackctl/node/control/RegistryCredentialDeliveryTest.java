@@ -206,6 +206,17 @@ class RegistryCredentialDeliveryTest {
     }
 
     @Test
+    void theSameLoginFromAnotherSourceNeedsNoTest() {
+        var stored = login("{\"password\":\"p\"}");
+        var sent = login("{\"password\":\"p\",\"stackctl_source\":\"config.json\"}");
+        unavailableFor = List.of(stored, sent);
+        deploy(APP, Optional.of(stored));
+
+        assertThat(deploy(APP, Optional.of(sent)).getWarningsList())
+                .noneMatch(warning -> warning.contains("keeps its stored credentials"));
+    }
+
+    @Test
     void aLoginThatCannotBeCheckedDoesNotReplaceTheStoredOne() {
         deploy(APP, Optional.of(login));
         var stored = cluster.state().logins().values().toList();

@@ -134,6 +134,8 @@ public final class ProjectImages {
         for (var target : targets) {
             if (isPushed(target)) {
                 var reference = target.image() + "@" + builder.push(target);
+                // The push can move further tags, which other services may use.
+                client.forgetImageLookups();
                 pinned = pin(
                         pinned,
                         target.image(),

@@ -67,6 +67,8 @@ public final class ClusterClient implements AutoCloseable {
     /** Releases the connection's underlying resources. */
     private final Runnable onClose;
 
+    private final CommandId command = new CommandId();
+
     private ClusterClient(ManagedChannel connection, Channel channel, Runnable onClose) {
         this.connection = connection;
         this.channel = channel;
@@ -130,6 +132,11 @@ public final class ClusterClient implements AutoCloseable {
                 connection, ClientInterceptors.intercept(channel, new WaitNotice(connection, notices)), onClose);
     }
 
+    /** Makes later plans and deploys ask the registries again. Until then, they share this client's earlier lookups. */
+    public void forgetImageLookups() {
+        command.renew();
+    }
+
     /**
      * Acquires the lock that is required to change the given stacks.
      *
@@ -153,7 +160,7 @@ public final class ClusterClient implements AutoCloseable {
 
     public Responses.DeployResult deploy(Requests.Deploy deploy, StackLock lock)
             throws ClusterException, InterruptedException {
-        var request = RequestMessages.deploy(newRequestId(), deploy).toBuilder();
+        var request = RequestMessages.deploy(newRequestId(), command, deploy).toBuilder();
         var stored = StoredArchives.unchanged(deploy.stack(), revisions());
         var missing = request.getConfigContentsList().stream()
                 .filter(content -> !stored.contains(content.getName()))
@@ -170,7 +177,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Returns what {@link #deploy} would do with the same request. */
     public Responses.Preview plan(Requests.Deploy deploy) throws ClusterException, InterruptedException {
-        var request = RequestMessages.deploy(newRequestId(), deploy).toBuilder()
+        var request = RequestMessages.deploy(newRequestId(), command, deploy).toBuilder()
                 .setTakesWarnings(true)
                 .build();
         return Calls.withRetries(
@@ -468,7 +475,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Returns the client for stack and cluster revisions, on the same connection. */
     public RevisionClient revisions() {
-        return new RevisionClient(channel);
+        return new RevisionClient(channel, command);
     }
 
     /** Returns the client for manual operations on services, on the same connection. */

@@ -35,9 +35,10 @@ final class RequestMessages {
 
     private RequestMessages() {}
 
-    static DeployRequest deploy(String requestId, Requests.Deploy deploy) {
+    static DeployRequest deploy(String requestId, CommandId command, Requests.Deploy deploy) {
         var request = DeployRequest.newBuilder()
                 .setRequestId(requestId)
+                .setCommandId(command.value())
                 .setStack(SpecCodec.toMessage(deploy.stack()))
                 .setPrune(deploy.prune())
                 .addAllSkippedServices(deploy.settings().skippedServices())

@@ -18,8 +18,10 @@ import java.util.concurrent.TimeUnit;
 /** Queries stack and cluster revisions. Calls behave as in {@link ClusterClient}. */
 public final class RevisionClient {
     private final Channel channel;
+    private final CommandId command;
 
-    RevisionClient(Channel channel) {
+    RevisionClient(Channel channel, CommandId command) {
+        this.command = command;
         this.channel = channel;
     }
 
@@ -42,7 +44,7 @@ public final class RevisionClient {
 
     /** Like {@link ClusterClient#plan}, but also checks the published ports, as a real deploy does. */
     public Responses.Preview checkDeploy(Requests.Deploy deploy) throws ClusterException, InterruptedException {
-        var request = RequestMessages.deploy(UUID.randomUUID().toString(), deploy).toBuilder()
+        var request = RequestMessages.deploy(UUID.randomUUID().toString(), command, deploy).toBuilder()
                 .setTakesWarnings(true)
                 .setCheckPorts(true)
                 .build();

@@ -36,6 +36,10 @@ final class CredentialProgram {
         this.environment = environment;
     }
 
+    String program() {
+        return program;
+    }
+
     /** Returns the credentials for a server, or empty if the helper has none. */
     Optional<RegistryAuth> get(String server) throws CommandException, InterruptedException {
         try {

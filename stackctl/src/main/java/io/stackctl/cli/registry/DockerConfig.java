@@ -3,6 +3,7 @@ package io.stackctl.cli.registry;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.FileErrors;
+import io.stackctl.wire.LoginSource;
 import io.stackctl.yaml.ScalarValue;
 import io.stackctl.yaml.Yaml;
 import io.stackctl.yaml.YamlReader;
@@ -21,7 +22,7 @@ import java.util.Optional;
  */
 final class DockerConfig {
     /** Holds the same JSON as config.json. CI pipelines commonly set it. */
-    static final String VARIABLE = "DOCKER_AUTH_CONFIG";
+    static final String VARIABLE = LoginSource.VARIABLE;
 
     /** Hostnames of Docker Hub. Docker normalizes all of them to the first. */
     private static final List<String> HUB_HOSTS = List.of("index.docker.io", "docker.io", "registry-1.docker.io");

@@ -2,6 +2,7 @@ package io.stackctl.cli.registry;
 
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
+import io.stackctl.wire.LoginSource;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -18,15 +19,16 @@ record RegistryAuth(String user, String password, String identityToken, String r
 
     /**
      * Encodes the credentials for Docker Engine, as JSON in base64url. {@code server} is Docker's name for the
-     * registry.
+     * registry, and {@code source} is a {@link LoginSource}.
      */
-    String encoded(String server) {
+    String encoded(String server, String source) {
         var fields = new LinkedHashMap<String, Value>();
         put(fields, "username", user);
         put(fields, "password", password);
         put(fields, "identitytoken", identityToken);
         put(fields, "registrytoken", registryToken);
         put(fields, "serveraddress", server);
+        put(fields, LoginSource.FIELD, source);
         byte[] json = Json.compact(new Value.Struct(fields)).getBytes(StandardCharsets.UTF_8);
         return Base64.getUrlEncoder().encodeToString(json);
     }

@@ -3,6 +3,7 @@ package io.stackctl.cli.registry;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.spec.ImageRegistry;
+import io.stackctl.wire.LoginSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,9 +26,11 @@ public final class RegistryCredentials {
         var byHost = new TreeMap<String, String>();
         for (String host : hosts) {
             String server = host.equals(ImageRegistry.HUB) ? HUB : host;
-            var credentials = find(context, environmentConfig, server);
-            (credentials.isPresent() ? credentials : find(context, DockerConfig.of(context.environment()), server))
-                    .ifPresent(found -> byHost.put(host, found.encoded(server)));
+            var credentials = find(context, environmentConfig, LoginSource.VARIABLE, server);
+            if (credentials.isEmpty()) {
+                credentials = find(context, DockerConfig.of(context.environment()), LoginSource.FILE, server);
+            }
+            credentials.ifPresent(found -> byHost.put(host, found));
         }
         if (byHost.isEmpty() && !hosts.isEmpty()) {
             context.printNotice("--with-registry-auth: no credentials found for " + String.join(", ", hosts)
@@ -36,11 +39,14 @@ public final class RegistryCredentials {
         return byHost;
     }
 
-    private static Optional<RegistryAuth> find(CommandContext context, DockerConfig config, String server)
+    /** Returns the encoded credentials. {@code source} names the configuration. */
+    private static Optional<String> find(CommandContext context, DockerConfig config, String source, String server)
             throws CommandException, InterruptedException {
         var helper = config.helper(server);
-        return helper.isPresent()
-                ? new CredentialProgram(helper.get(), context.environment()).get(server)
-                : config.credentials(server);
+        if (helper.isEmpty()) {
+            return config.credentials(server).map(found -> found.encoded(server, source));
+        }
+        var program = new CredentialProgram(helper.get(), context.environment());
+        return program.get(server).map(found -> found.encoded(server, program.program()));
     }
 }

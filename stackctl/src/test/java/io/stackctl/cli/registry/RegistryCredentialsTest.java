@@ -43,7 +43,7 @@ class RegistryCredentialsTest {
                 .containsExactly(
                         Map.entry(
                                 "private.example:5000",
-                                "{\"username\":\"jane\",\"password\":\"a:b\\\"$c\",\"serveraddress\":\"private.example:5000\"}"));
+                                "{\"username\":\"jane\",\"password\":\"a:b\\\"$c\",\"serveraddress\":\"private.example:5000\",\"stackctl_source\":\"config.json\"}"));
     }
 
     @Test
@@ -53,7 +53,7 @@ class RegistryCredentialsTest {
                 .containsExactly(
                         Map.entry(
                                 "docker.io",
-                                "{\"username\":\"jane\",\"password\":\"pw\",\"serveraddress\":\"https://index.docker.io/v1/\"}"));
+                                "{\"username\":\"jane\",\"password\":\"pw\",\"serveraddress\":\"https://index.docker.io/v1/\",\"stackctl_source\":\"config.json\"}"));
     }
 
     @Test
@@ -68,7 +68,7 @@ class RegistryCredentialsTest {
                 + "\", \"identitytoken\": \"ey.long\"}}}");
         assertThat(logins(APP).values())
                 .containsExactly(
-                        "{\"username\":\"jane\",\"identitytoken\":\"ey.long\",\"serveraddress\":\"private.example:5000\"}");
+                        "{\"username\":\"jane\",\"identitytoken\":\"ey.long\",\"serveraddress\":\"private.example:5000\",\"stackctl_source\":\"config.json\"}");
     }
 
     @Test
@@ -105,7 +105,7 @@ class RegistryCredentialsTest {
                 """);
         assertThat(logins(APP).values())
                 .containsExactly("{\"username\":\"jane\",\"password\":\"for private.example:5000\","
-                        + "\"serveraddress\":\"private.example:5000\"}");
+                        + "\"serveraddress\":\"private.example:5000\",\"stackctl_source\":\"docker-credential-test\"}");
     }
 
     @Test
@@ -113,7 +113,8 @@ class RegistryCredentialsTest {
         config("{\"credHelpers\": {\"private.example:5000\": \"cloud\"}, \"credsStore\": \"missing\"}");
         helper("cloud", "echo '{\"Username\":\"<token>\",\"Secret\":\"ey.long\"}'");
         assertThat(logins(APP).values())
-                .containsExactly("{\"identitytoken\":\"ey.long\",\"serveraddress\":\"private.example:5000\"}");
+                .containsExactly(
+                        "{\"identitytoken\":\"ey.long\",\"serveraddress\":\"private.example:5000\",\"stackctl_source\":\"docker-credential-cloud\"}");
     }
 
     @Test

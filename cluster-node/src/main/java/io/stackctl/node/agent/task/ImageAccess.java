@@ -5,6 +5,7 @@ import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.docker.image.AnonymousRetry;
 import io.stackctl.node.docker.image.ImageUsers;
 import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.image.RegistryAccess;
@@ -79,7 +80,7 @@ record ImageAccess(
             var timeout = users.usedWithCredentials(image)
                     ? RegistryLimits.LOOKUP_TIMEOUT
                     : RegistryLimits.OPTIONAL_LOOKUP_TIMEOUT;
-            var _ = runtime.lookUp(image, login, timeout);
+            var _ = AnonymousRetry.send(login, attempt -> runtime.lookUp(image, attempt, timeout));
             recordAccess(image);
         } catch (RuntimeFailure failure) {
             if (failure.unreachable()) {
@@ -90,7 +91,7 @@ record ImageAccess(
                         "image " + image
                                 + " is on this node, but its registry did not confirm that the service may pull it: "
                                 + RegistryAccess.safeMessage(failure) + "; "
-                                + RegistryAccess.remedy(image, login.isPresent())
+                                + RegistryAccess.remedy(image, login)
                                 + ", or ",
                         permission);
             }

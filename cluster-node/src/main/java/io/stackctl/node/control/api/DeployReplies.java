@@ -44,7 +44,7 @@ final class DeployReplies {
     static DeployReply reply(
             StackRequests.Deployed deployed, String stack, UncheckedImages unchecked, ClusterState after) {
         var reply = reply(deployed, stack, after).toBuilder()
-                .addAllWarnings(unchecked.warnings())
+                .addAllWarnings(unchecked.messages())
                 .addAllUnchecked(unchecked.services());
         deployed.plan().ifPresent(plan -> reply.addAllWarnings(unchangedTaskWarnings(after, plan)));
         DataPathWarning.warning(after, stack).ifPresent(reply::addWarnings);
@@ -110,7 +110,7 @@ final class DeployReplies {
             throws StatusException {
         var plan = requireAccepted(planned);
         return message.toBuilder()
-                .addAllWarnings(unchecked.warnings())
+                .addAllWarnings(unchecked.messages())
                 .addAllWarnings(plan.warnings())
                 .addAllWarnings(unchangedTaskWarnings(state, plan))
                 .addAllUnchecked(unchecked.services())

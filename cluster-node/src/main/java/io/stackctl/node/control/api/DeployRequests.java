@@ -67,7 +67,7 @@ final class DeployRequests {
      */
     record Decoded(StackRequests.Deploy request, UncheckedImages unchecked) {}
 
-    static Decoded read(DeployRequest message, ClusterState state, ImageDigests digests) throws DecodeException {
+    static Decoded read(DeployRequest message, ClusterState state, ImageDigests shared) throws DecodeException {
         var vault = new ContentVault(state.settings().contentKey().orElseThrow());
         var sentCredentials = RequestCredentials.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
         var stack = SpecCodec.fromMessage(message.getStack());
@@ -91,6 +91,7 @@ final class DeployRequests {
                             .map(state::spec)
                             .toList());
         }
+        var digests = shared.forCommand(message.getCommandId(), stack, state);
         digests.prefetch(stack, message.getResolveImage(), state, sentCredentials);
         var registryCredentials = digests.verify(sentCredentials, stack.services(), state);
         var resolved = digests.resolve(stack, message.getResolveImage(), state, registryCredentials);

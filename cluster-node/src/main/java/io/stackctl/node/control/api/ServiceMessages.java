@@ -116,7 +116,7 @@ final class ServiceMessages {
         var reply = ServiceReply.newBuilder()
                 .setRevision(result.revision().value())
                 .setChanged(result.changed())
-                .addAllWarnings(unchecked.warnings())
+                .addAllWarnings(unchecked.messages())
                 .addAllWarnings(result.warnings())
                 .addAllUnchecked(unchecked.services());
         result.service()

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /*
  * As in Docker, the label com.docker.stack.image holds the image name from the compose file. With --resolve-image
@@ -41,10 +42,29 @@ public final class ImageDigests {
 
     private static final String IMAGE_LABEL = "com.docker.stack.image";
 
+    private static final int MAX_COMMAND_ID_LENGTH = 64;
+
     private final Registry registry;
+    private final CommandLookups commands = new CommandLookups();
 
     public ImageDigests(Registry registry) {
         this.registry = registry;
+    }
+
+    /** Returns a resolver for one request, which reuses the lookups of the same command's earlier requests. */
+    public ImageDigests forCommand(String commandId, StackSpec stack, ClusterState state) {
+        if (commandId.isEmpty() || commandId.length() > MAX_COMMAND_ID_LENGTH) {
+            return this;
+        }
+        var deployed = stack.services().stream()
+                .flatMap(service -> deployedImage(service, state).stream())
+                .toList();
+        return new ImageDigests(commands.within(new CommandLookups.Scope(commandId, deployed), registry));
+    }
+
+    private static Optional<String> deployedImage(ServiceSpec service, ClusterState state) {
+        return Lookup.serviceByName(state, service.name())
+                .map(live -> state.spec(live).container().image());
     }
 
     /** Returns the credentials without those that would replace stored ones although a lookup with them fails. */
@@ -98,14 +118,42 @@ public final class ImageDigests {
                     .map(image -> service.withContainer(service.container().withImage(image)))
                     .orElseGet(() -> pinned(service, lookups, state)));
         }
-        return new Resolved<>(stack.withServices(services), UncheckedImages.of(requested, lookups));
+        return new Resolved<>(
+                stack.withServices(services), UncheckedImages.of(requested, lookups, notes(requested, lookups, state)));
     }
 
     /** Returns the service with its image pinned to a digest, if the registry provides one. */
     public Resolved<ServiceSpec> resolve(ServiceSpec service, ClusterState state, RequestCredentials credentials) {
         var requested = needsLookup(service, state) ? List.of(service) : List.<ServiceSpec>of();
         var lookups = RegistryLookups.of(registry, requested, credentials);
-        return new Resolved<>(pinned(service, lookups, state), UncheckedImages.of(requested, lookups));
+        return new Resolved<>(
+                pinned(service, lookups, state),
+                UncheckedImages.of(requested, lookups, notes(requested, lookups, state)));
+    }
+
+    private static List<String> notes(List<ServiceSpec> requested, RegistryLookups lookups, ClusterState state) {
+        var publicImages = lookups.denied().entrySet().stream()
+                .filter(denial -> lookups.found().containsKey(denial.getKey()))
+                .map(denial -> "image " + denial.getKey() + " is public, and is used without credentials: "
+                        + denial.getValue());
+        var unknownPlatforms = requested.stream()
+                .filter(service -> introducesUnknownPlatform(service, lookups, state))
+                .map(service -> "the platform of image " + service.container().image()
+                        + " is unknown, so its tasks can be placed on any node; if some nodes cannot run it, add a"
+                        + " constraint on node.platform.arch");
+        return Stream.concat(publicImages, unknownPlatforms).distinct().toList();
+    }
+
+    /** An image that the service already runs needs no further note. */
+    private static boolean introducesUnknownPlatform(ServiceSpec service, RegistryLookups lookups, ClusterState state) {
+        var found = lookups.found().get(service.container().image());
+        if (found == null
+                || found.hasKnownPlatform()
+                || !service.placement().platforms().isEmpty()) {
+            return false;
+        }
+        var image = pinned(service, lookups, state).container().image();
+        return !deployedImage(service, state).equals(Optional.of(image));
     }
 
     private static ServiceSpec pinned(ServiceSpec service, RegistryLookups lookups, ClusterState state) {

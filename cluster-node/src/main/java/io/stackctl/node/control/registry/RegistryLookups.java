@@ -10,21 +10,21 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The results of registry lookups, by requested image name.
  *
  * @param failed for each failed lookup, the reason and the remedy
- * @param denied the failed lookups for which the registry refused access
+ * @param denied the reason and the remedy for each refusal of access, even if the image was then found anonymously
  */
-record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String, String> failed, Set<String> denied) {
+record RegistryLookups(
+        SortedMap<String, RegistryImage> found, SortedMap<String, String> failed, SortedMap<String, String> denied) {
     RegistryLookups {
         found = Immutable.sorted((Map<String, RegistryImage>) found);
         failed = Immutable.sorted((Map<String, String>) failed);
+        denied = Immutable.sorted((Map<String, String>) denied);
     }
 
     /**
@@ -35,19 +35,24 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
         start(registry, services, logins);
         var found = new TreeMap<String, RegistryImage>();
         var failed = new TreeMap<String, String>();
-        var denied = new TreeSet<String>();
+        var denied = new TreeMap<String, String>();
         var queries = logins.queries();
         loginsByImage(services, logins).forEach((image, login) -> {
             try {
-                queries.await(queries.start(registry, image, login)).ifPresent(result -> found.put(image, result));
+                var result = queries.await(queries.start(registry, image, login));
+                result.value().ifPresent(value -> found.put(image, value));
+                result.denial().ifPresent(denial -> denied.put(image, describeDenial(image, denial, login, logins)));
             } catch (RuntimeFailure failure) {
-                failed.put(image, reason(image, failure, login.isPresent()));
                 if (failure.kind() == RuntimeFailure.Kind.LOGIN) {
-                    denied.add(image);
+                    denied.put(image, describeDenial(image, failure, login, logins));
                 }
+                failed.put(
+                        image,
+                        denied.getOrDefault(
+                                image, RegistryAccess.safeMessage(failure) + "; cannot check for a newer image"));
             }
         });
-        return new RegistryLookups(found, failed, Set.copyOf(denied));
+        return new RegistryLookups(found, failed, denied);
     }
 
     /** Starts the lookups without waiting for them. */
@@ -69,13 +74,14 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
     /** Whether the lookup failed for a reason that says nothing about its credentials. */
     boolean isInconclusive(ServiceSpec service) {
         var image = service.container().image();
-        return failed.containsKey(image) && !denied.contains(image);
+        return failed.containsKey(image) && !denied.containsKey(image);
     }
 
-    private static String reason(String image, RuntimeFailure failure, boolean credentialsSent) {
-        return RegistryAccess.safeMessage(failure) + "; "
-                + (failure.kind() == RuntimeFailure.Kind.LOGIN
-                        ? RegistryAccess.remedy(image, credentialsSent)
-                        : "cannot check for a newer image");
+    private static String describeDenial(
+            String image, RuntimeFailure denial, Optional<RegistryLogin> login, RequestCredentials logins) {
+        return RegistryAccess.safeMessage(denial) + "; "
+                + login.filter(logins::wasSent)
+                        .map(sent -> RegistryAccess.remedyForSent(image, sent))
+                        .orElseGet(() -> RegistryAccess.remedy(image, login));
     }
 }

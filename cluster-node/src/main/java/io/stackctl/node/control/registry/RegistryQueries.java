@@ -5,6 +5,8 @@ import io.stackctl.node.docker.RegistryImage;
 import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.image.AnonymousRetry;
+import io.stackctl.node.docker.image.AnonymousRetry.Result;
 import io.stackctl.wire.retry.Deadline;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,20 +23,21 @@ import java.util.concurrent.TimeoutException;
  */
 final class RegistryQueries {
     private final Deadline deadline = Deadline.after(RegistryLimits.REQUEST_TIMEOUT);
-    private final Map<Query, Future<Optional<RegistryImage>>> started = new HashMap<>();
+    private final Map<Query, Future<Result<Optional<RegistryImage>>>> started = new HashMap<>();
 
     private record Query(String image, Optional<RegistryLogin> login) {}
 
     /** Starts the query in the background, unless the request has already made it. */
-    Future<Optional<RegistryImage>> start(Registry registry, String image, Optional<RegistryLogin> login) {
+    Future<Result<Optional<RegistryImage>>> start(Registry registry, String image, Optional<RegistryLogin> login) {
         return started.computeIfAbsent(new Query(image, login), _ -> {
-            var response = new FutureTask<>(() -> registry.lookUp(image, login));
+            var response =
+                    new FutureTask<>(() -> AnonymousRetry.send(login, attempt -> registry.lookUp(image, attempt)));
             Thread.ofVirtual().name("registry-lookup").start(response);
             return response;
         });
     }
 
-    Optional<RegistryImage> await(Future<Optional<RegistryImage>> response) throws RuntimeFailure {
+    Result<Optional<RegistryImage>> await(Future<Result<Optional<RegistryImage>>> response) throws RuntimeFailure {
         try {
             return response.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {

@@ -80,12 +80,13 @@ public final class RequestCredentials {
         var warnings = new TreeMap<String, String>();
         for (ServiceSpec service : affected) {
             String image = service.container().image();
-            if (lookups.denied().contains(image)
+            if (lookups.denied().containsKey(image)
                     || (lookups.isInconclusive(service) && !storedOnly.areReplaceable(registry, service))) {
                 warnings.put(
                         service.name(),
                         "service " + service.name() + " keeps its stored credentials for image " + image + ": "
-                                + lookups.failed().get(image));
+                                + lookups.denied()
+                                        .getOrDefault(image, lookups.failed().get(image)));
             }
         }
         return new RequestCredentials(state, sent, warnings, queries);
@@ -113,6 +114,10 @@ public final class RequestCredentials {
                 .anyMatch(RegistryAccess::isDenial);
     }
 
+    boolean wasSent(RegistryLogin login) {
+        return sent.containsValue(login);
+    }
+
     RegistryQueries queries() {
         return queries;
     }
@@ -128,7 +133,7 @@ public final class RequestCredentials {
             return false;
         }
         Optional<RegistryLogin> stored = findStored(service.name(), registry);
-        return stored.isPresent() && !stored.equals(offered);
+        return stored.isPresent() && !stored.get().isSameAs(offered.get());
     }
 
     private Optional<RegistryLogin> findSent(String service, String registry) {

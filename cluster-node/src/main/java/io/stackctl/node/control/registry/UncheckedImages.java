@@ -15,9 +15,12 @@ import java.util.stream.Stream;
  * @param services the names of the services that use these images
  * @param warnings one warning per image
  * @param errors the registry's error for each image
+ * @param notes remarks about images that were found
  */
-public record UncheckedImages(List<String> services, List<String> warnings, SortedMap<String, String> errors) {
-    public static final UncheckedImages NONE = new UncheckedImages(List.of(), List.of(), Immutable.emptyMap());
+public record UncheckedImages(
+        List<String> services, List<String> warnings, SortedMap<String, String> errors, List<String> notes) {
+    public static final UncheckedImages NONE =
+            new UncheckedImages(List.of(), List.of(), Immutable.emptyMap(), List.of());
 
     private static final int MAX_LISTED_SERVICES = 5;
 
@@ -25,9 +28,10 @@ public record UncheckedImages(List<String> services, List<String> warnings, Sort
         services = List.copyOf(services);
         warnings = List.copyOf(warnings);
         errors = Immutable.sorted(errors);
+        notes = List.copyOf(notes);
     }
 
-    static UncheckedImages of(List<ServiceSpec> requested, RegistryLookups lookups) {
+    static UncheckedImages of(List<ServiceSpec> requested, RegistryLookups lookups, List<String> notes) {
         var services = new ArrayList<String>();
         var warnings = new ArrayList<String>();
         var errors = new TreeMap<String, String>();
@@ -44,12 +48,17 @@ public record UncheckedImages(List<String> services, List<String> warnings, Sort
             warnings.add(
                     "cannot resolve the digest of image " + image + " for " + formatServices(names) + ": " + reason);
         });
-        return new UncheckedImages(services, warnings, errors);
+        return new UncheckedImages(services, warnings, errors, notes);
     }
 
     public UncheckedImages withWarnings(List<String> more) {
         return new UncheckedImages(
-                services, Stream.concat(more.stream(), warnings.stream()).toList(), errors);
+                services, Stream.concat(more.stream(), warnings.stream()).toList(), errors, notes);
+    }
+
+    /** Returns the warnings, followed by the notes. */
+    public List<String> messages() {
+        return Stream.concat(warnings.stream(), notes.stream()).toList();
     }
 
     private static String formatServices(List<String> services) {

@@ -35,6 +35,7 @@ import io.stackctl.node.docker.exec.EngineUsers;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
 import io.stackctl.node.docker.image.DockerImages;
+import io.stackctl.node.docker.image.KnownManifests;
 import io.stackctl.node.docker.image.RegistryAccess;
 import io.stackctl.node.docker.logs.ContainerLogs;
 import io.stackctl.node.docker.logs.LogRotation;
@@ -87,6 +88,7 @@ public final class DockerRuntime implements ContainerRuntime {
     /** A separate pool, so that a silent registry cannot take the connections that tasks need. */
     private final EngineHttp lookupHttp;
 
+    private final KnownManifests manifests;
     private final SharedVolumes sharedVolumes;
     private final Owner owner;
     private final ContainerPauses pauses;
@@ -106,6 +108,7 @@ public final class DockerRuntime implements ContainerRuntime {
         this.clientHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
         this.stopHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
         this.lookupHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
+        this.manifests = new KnownManifests(lookupHttp);
         this.pauses = new ContainerPauses(stopHttp, paused);
         this.sharedVolumes = new SharedVolumes(http);
         this.owner = owner;
@@ -223,12 +226,16 @@ public final class DockerRuntime implements ContainerRuntime {
         }
     }
 
-    /** The engine queries the registry as it would for a pull. */
+    /** Unless the image is known to be unchanged, the engine queries the registry as it would for a pull. */
     @Override
     public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> credentials, Duration timeout)
             throws RuntimeFailure {
         if (ImageName.isId(reference)) {
             return Optional.empty();
+        }
+        var unchanged = manifests.confirm(reference, credentials, timeout);
+        if (unchanged.isPresent()) {
+            return unchanged;
         }
         var call = EngineCall.get("distribution", reference, "json").withTimeout(timeout);
         JsonNode found;
@@ -245,7 +252,9 @@ public final class DockerRuntime implements ContainerRuntime {
         if (digest.isEmpty()) {
             throw new RuntimeFailure(Kind.BROKEN, "the response contains no digest");
         }
-        return Optional.of(RegistryImage.read(digest, found.path("Platforms")));
+        var image = RegistryImage.read(digest, found.path("Platforms"));
+        manifests.remember(reference, image);
+        return Optional.of(image);
     }
 
     @Override

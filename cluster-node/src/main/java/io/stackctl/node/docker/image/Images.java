@@ -299,9 +299,7 @@ public final class Images {
         }
         var text = "cannot pull image " + key.reference() + ": " + cause.text();
         return cause.kind() == RuntimeFailure.Kind.LOGIN
-                ? text + "; "
-                        + RegistryAccess.remedy(
-                                key.reference(), key.credentials().isPresent())
+                ? text + "; " + RegistryAccess.remedy(key.reference(), key.credentials())
                 : text;
     }
 }

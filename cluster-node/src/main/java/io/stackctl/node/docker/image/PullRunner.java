@@ -97,7 +97,9 @@ final class PullRunner {
 
     private boolean hasNewer(String image, Optional<RegistryLogin> credentials) throws RuntimeFailure {
         try {
-            var remote = runtime.lookUp(image, credentials, RegistryLimits.OPTIONAL_LOOKUP_TIMEOUT);
+            var remote = AnonymousRetry.send(
+                            credentials, login -> runtime.lookUp(image, login, RegistryLimits.OPTIONAL_LOOKUP_TIMEOUT))
+                    .value();
             return remote.isPresent()
                     && runtime.image(image)
                             .filter(local ->
@@ -137,10 +139,13 @@ final class PullRunner {
         Callable<Boolean> transfer = () -> {
             var before = runtime.image(image);
             var existing = existingImages();
-            runtime.pull(image, credentials, event -> {
-                if (progress.add(event)) {
-                    nodeProgressAt = System.nanoTime();
-                }
+            var _ = AnonymousRetry.send(credentials, login -> {
+                runtime.pull(image, login, event -> {
+                    if (progress.add(event)) {
+                        nodeProgressAt = System.nanoTime();
+                    }
+                });
+                return true;
             });
             runtime.image(image)
                     .ifPresent(after ->

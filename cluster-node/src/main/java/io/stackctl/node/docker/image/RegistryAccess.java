@@ -1,12 +1,15 @@
 package io.stackctl.node.docker.image;
 
 import io.stackctl.node.docker.RegistryLimits;
+import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.io.Strings;
 import io.stackctl.spec.ImageRegistry;
+import io.stackctl.wire.LoginSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Recognizes registry authentication errors and suggests a remedy. */
@@ -68,13 +71,35 @@ public final class RegistryAccess {
                 clean.strip().replaceAll(" {2,}", " ").replaceFirst("\\.$", ""), RegistryLimits.MAX_MESSAGE_LENGTH);
     }
 
-    /** Returns the remedy for the user. {@code credentialsSent} means that credentials were sent and rejected. */
-    public static String remedy(String image, boolean credentialsSent) {
+    /** Returns the remedy for a denial of the credentials that the cluster stores, or of a request without any. */
+    public static String remedy(String image, Optional<RegistryLogin> stored) {
+        if (stored.isEmpty()) {
+            return "if the image is private, run " + loginCommand(image) + ", then deploy with --with-registry-auth";
+        }
+        return "the registry rejected the credentials stored by an earlier deploy"
+                + stored.get()
+                        .source()
+                        .map(source -> ", which came from " + source)
+                        .orElse("")
+                + ": " + renewal(image, stored.get());
+    }
+
+    /** Returns the remedy for a denial of the credentials that came with the request. */
+    public static String remedyForSent(String image, RegistryLogin sent) {
+        return "the registry rejected the credentials from " + sent.source().orElse("the client") + ": "
+                + renewal(image, sent);
+    }
+
+    private static String renewal(String image, RegistryLogin rejected) {
+        boolean isFromVariable = rejected.source().equals(Optional.of(LoginSource.VARIABLE));
+        return (isFromVariable
+                        ? "update or unset that variable, which takes precedence over docker login"
+                        : "run " + loginCommand(image) + " again")
+                + ", then deploy with --with-registry-auth";
+    }
+
+    private static String loginCommand(String image) {
         var registry = ImageRegistry.of(image);
-        var login = "docker login" + (registry.equals(ImageRegistry.HUB) ? "" : " " + registry);
-        return credentialsSent
-                ? "the registry rejected the credentials: run " + login
-                        + " again, then deploy with --with-registry-auth"
-                : "if the image is private, run " + login + ", then deploy with --with-registry-auth";
+        return "docker login" + (registry.equals(ImageRegistry.HUB) ? "" : " " + registry);
     }
 }

@@ -16,8 +16,10 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -112,6 +114,42 @@ public final class WebClient {
     /** Like {@link #post}, but makes a GET request. */
     public Optional<Failed> ping(URI url) throws InterruptedException {
         return sendOnce(url, Optional.empty());
+    }
+
+    /** A response of any status. Header names are in lowercase, and only a successful GET has a body. */
+    public record Response(int status, Map<String, String> headers, String body) {
+        public Optional<String> header(String name) {
+            return Optional.ofNullable(headers.get(name));
+        }
+
+        @Override
+        public String toString() {
+            return "Response[" + status + "]";
+        }
+    }
+
+    /** Makes one GET or HEAD request, and follows no redirect. The body is cut off at the size limit. */
+    public Response request(String method, URI url, Map<String, String> headers) throws IOException {
+        var connection = open(url, Optional.empty(), HttpsProxy.of(environment, url));
+        try {
+            connection.setRequestMethod(method);
+            connection.setInstanceFollowRedirects(false);
+            connection.setRequestProperty("User-Agent", "stackctl");
+            headers.forEach(connection::setRequestProperty);
+            int status = connection.getResponseCode();
+            var received = new TreeMap<String, String>();
+            connection.getHeaderFields().forEach((name, values) -> {
+                if (name != null) {
+                    received.put(name.toLowerCase(Locale.ROOT), values.getFirst());
+                }
+            });
+            var body = status == HttpURLConnection.HTTP_OK
+                    ? connection.getInputStream().readNBytes(maxBytes)
+                    : new byte[0];
+            return new Response(status, received, new String(body, StandardCharsets.UTF_8));
+        } finally {
+            connection.disconnect();
+        }
     }
 
     private record Body(String contentType, String text) {
