@@ -11,6 +11,7 @@ import io.stackctl.report.Expectation;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.SlotView;
 import io.stackctl.report.StackStatus;
+import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Duration;
@@ -86,7 +87,7 @@ record StartProgress(StackStatus status, Expectation expected, List<String> skip
     }
 
     private boolean hasStarted(ServiceState service, Task task) {
-        if (task.phase() == Phase.COMPLETE || task.awaitsNextRun(status.at())) {
+        if (IgnoredFailures.isFinished(task) || task.awaitsNextRun(status.at())) {
             return !isAboutToRunAgain(service, task);
         }
         if (ProjectLifecycle.isOneShot(service.spec()) || !task.occupiesSlot()) {
