@@ -93,6 +93,14 @@ class DetachedUpTest {
     }
 
     @Test
+    void aContainerThatTheEngineHasYetToStartIsAwaited() {
+        shows(updating("web", task(1, Phase.STARTING).version(2)));
+        assertKeepsWaiting();
+        shows(updating("web", fresh(1, Phase.STARTING)));
+        assertStarts();
+    }
+
+    @Test
     void aDependencyThatMustBeHealthyIsAwaitedEvenIfItsDependentIsUnchanged() {
         deploys(REPLACED, "db");
         ServiceState web = dependingOn("db", Condition.HEALTHY);
@@ -223,7 +231,8 @@ class DetachedUpTest {
     }
 
     private static TaskBuilder fresh(int slot, Phase phase) {
-        return task(slot, phase).version(2);
+        TaskBuilder task = task(slot, phase).version(2);
+        return phase == Phase.STARTING ? task.processStarted() : task;
     }
 
     /** One task stands for one replica, and more tasks for two replicas. */

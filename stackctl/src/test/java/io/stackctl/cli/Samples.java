@@ -306,6 +306,11 @@ public final class Samples {
             return this;
         }
 
+        public TaskBuilder processStarted() {
+            activity = TaskActivity.PROCESS_STARTED;
+            return this;
+        }
+
         public TaskBuilder failedCheck(String output) {
             activity = TaskActivity.PROCESS_STARTED.withFailedCheck(Optional.of(output));
             return this;

@@ -93,9 +93,12 @@ record StartProgress(StackStatus status, Expectation expected, List<String> skip
         if (ProjectLifecycle.isOneShot(service.spec()) || !task.occupiesSlot()) {
             return false;
         }
-        return mustBeHealthy(service)
-                ? task.phase() == Phase.RUNNING
-                : task.phase().started();
+        return task.phase() == Phase.RUNNING || (!mustBeHealthy(service) && hasStartedItsProcess(task));
+    }
+
+    /** A task is already starting while it waits for the engine to start its container. */
+    private static boolean hasStartedItsProcess(Task task) {
+        return task.phase() == Phase.STARTING && task.status().activity().isProcessStarted();
     }
 
     /** A project's rollout repeats the tasks that ended before it began. */
