@@ -90,12 +90,12 @@ record ClusterRunner(LabCluster cluster, Path directory, ClientShell shell) impl
         return shell.run(project, "'" + Member.STACKCTL + "' " + arguments);
     }
 
-    /** The client gets no engine, or every deploy would upload the test image, which the nodes already have. */
+    /** The client gets no engine unless {@code BUILD_ENGINE} names one, or every deploy would upload the test image, which the nodes already have. */
     @Override
     public String shellFunctions() {
         return """
-                PRUNE=--prune FILE=-c SERVICE_LABEL=com.docker.swarm.service.name
-                tool() { DOCKER_HOST="unix://$PWD/no-engine" '%s' "$@"; }
+                PROJECT=--project PRUNE=--prune FILE=-c SERVICE_LABEL=com.docker.swarm.service.name
+                tool() { DOCKER_HOST="${BUILD_ENGINE:-unix://$PWD/no-engine}" '%s' "$@"; }
                 up() { tool up --project --resolve-image never "$@" >&2; }
                 only() { echo "--service=$1"; }
                 api() { docker --host 'unix://%s' "$@"; }

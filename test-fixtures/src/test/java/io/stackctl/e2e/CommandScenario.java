@@ -13,17 +13,20 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A project, and shell commands with their expected output, from a file in {@link #DIRECTORY}:
+ * A project, and shell commands with their expected output, from a file below {@link #RESOURCES}:
  *
  * <pre>
  * -- NAME           the following lines are a file of the project
- * $ COMMAND         may use {@link #FUNCTIONS} and {@link ProjectRunner#shellFunctions}
+ * $ COMMAND         may use {@link #FUNCTIONS}, {@link ProjectRunner#shellFunctions} and the project's file .functions
  * &gt; WORDS           its standard output and any nonzero exit code, under both tools; by default, nothing
  * ! TOPIC &gt; WORDS   what stackctl does instead, on purpose, as the manual says under that topic
  * </pre>
  */
 record CommandScenario(String name, Map<String, String> files, List<Step> steps) {
-    private static final Path DIRECTORY = Path.of("src", "test", "resources", "command-scenarios");
+    /** The address at which each host reaches the registry, in the scenarios that have one. */
+    static final String REGISTRY = "127.0.0.1:5000";
+
+    private static final Path RESOURCES = Path.of("src", "test", "resources");
 
     private static final String IDLE_SERVICE = """
             x-idle: &idle
@@ -48,25 +51,35 @@ record CommandScenario(String name, Map<String, String> files, List<Step> steps)
             eventually() { for _ in $(seq 120); do [ "$($1 | xargs)" = "$2" ] && break; sleep 0.5; done; $1; }
             quietly() { "$@" >&2; }
             values() { config "$@" | grep -o '<[^<>]*>' | LC_ALL=C sort; }
+            . ./.functions
             """;
 
     record Step(String command, String compose, String stackctl, Optional<String> topic) {}
 
-    static List<CommandScenario> all() throws IOException {
+    static List<CommandScenario> everyday() throws IOException {
+        return readAll("command-scenarios", "-- compose.yaml\n" + IDLE_SERVICE);
+    }
+
+    /** Each way to migrate PostgreSQL with Alembic, for three releases. The second release is rolled back. */
+    static List<CommandScenario> migrations() throws IOException {
+        return readAll("migration-scenarios", Files.readString(RESOURCES.resolve("migration-project.txt")));
+    }
+
+    private static List<CommandScenario> readAll(String directory, String commonStart) throws IOException {
         var scenarios = new ArrayList<CommandScenario>();
-        try (var files = Files.list(DIRECTORY)) {
+        try (var files = Files.list(RESOURCES.resolve(directory))) {
             for (Path file : files.sorted().toList()) {
-                scenarios.add(read(file));
+                scenarios.add(read(file, commonStart));
             }
         }
         return scenarios;
     }
 
-    private static CommandScenario read(Path source) throws IOException {
-        var files = new TreeMap<>(Map.of("compose.yaml", IDLE_SERVICE));
+    private static CommandScenario read(Path source, String commonStart) throws IOException {
+        var files = new TreeMap<>(Map.of(".functions", ""));
         var steps = new ArrayList<Step>();
         String file = "";
-        for (String line : Files.readAllLines(source)) {
+        for (String line : (commonStart + Files.readString(source)).lines().toList()) {
             if (line.startsWith("-- ")) {
                 file = line.substring(3);
             } else if (line.startsWith("$ ")) {
@@ -92,7 +105,10 @@ record CommandScenario(String name, Map<String, String> files, List<Step> steps)
         String engines = runner.lab().hosts().stream()
                 .map(host -> host.engine().address())
                 .collect(Collectors.joining(" "));
-        String prelude = "SCENARIO=" + name + " ENGINES='" + engines + "'\n" + FUNCTIONS + runner.shellFunctions();
+        String prelude = "SCENARIO=%s ENGINES='%s'\nexport TOOL=%s REGISTRY=%s\n"
+                        .formatted(name, engines, runner.name(), REGISTRY)
+                + FUNCTIONS
+                + runner.shellFunctions();
         var problems = new ArrayList<String>();
         for (Step step : steps) {
             write(project.resolve(".step"), prelude + step.command());

@@ -2,6 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.fixtures.engine.TestRegistry;
 import io.stackctl.fixtures.lab.Host;
 import io.stackctl.fixtures.lab.Lab;
 import java.io.IOException;
@@ -42,6 +43,11 @@ class ComposeParityTest {
     @TempDir
     Path root;
 
+    /** Gives the hosts that run containers, and those that build images, what a test needs. */
+    private interface Preparation {
+        void prepare(List<Host> hosts, List<Host> builders);
+    }
+
     @AfterEach
     void stop() {
         SoftAssertions.assertSoftly(softly ->
@@ -60,7 +66,7 @@ class ComposeParityTest {
         Files.createDirectories(RESULTS);
 
         var sides = new ArrayList<Runnable>();
-        for (var runner : startRunners(shapes, 3)) {
+        for (var runner : startRunners(3, (hosts, builders) -> ProgramImages.load(shapes, hosts, builders))) {
             var lives = new ArrayList<ProjectLife>();
             for (var shape : shapes) {
                 lives.add(new ProjectLife(runner, shape, RESULTS));
@@ -89,20 +95,50 @@ class ComposeParityTest {
                 .isEmpty();
     }
 
-    /** Runs each {@link CommandScenario} under both tools. {@code -Dparity.scenarios=restart,streams} selects some. */
     @Test
     void everydayCommandsBehaveAsUnderCompose() throws IOException {
-        var scenarios = CommandScenario.all().stream()
+        compare(CommandScenario.everyday(), (_, _) -> {}, "commands.txt");
+    }
+
+    @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void migrationsGiveTheSameSchemaAndVersionAsUnderCompose() throws IOException {
+        Path registry = Files.createDirectories(root.resolve("registry"));
+        Files.writeString(
+                registry.resolve("registry.yml"), """
+                version: 0.1
+                storage: {filesystem: {rootdirectory: "%s"}}
+                http: {addr: "%s"}
+                """.formatted(registry.resolve("data"), CommandScenario.REGISTRY));
+
+        compare(
+                CommandScenario.migrations(),
+                (hosts, builders) -> {
+                    // Each host serves the same files on its own loopback interface, where engines need no TLS.
+                    Stream.concat(hosts.stream(), builders.stream())
+                            .distinct()
+                            .forEach(host -> host.start(
+                                    TestRegistry.command(registry),
+                                    Map.of(),
+                                    host.directory().resolve("registry.log")));
+                    ProgramImages.loadForMigrations(hosts, builders);
+                },
+                "migrations.txt");
+    }
+
+    /** Runs each {@link CommandScenario} under both tools. {@code -Dparity.scenarios=restart,streams} selects some. */
+    private void compare(List<CommandScenario> all, Preparation preparation, String report) throws IOException {
+        var scenarios = all.stream()
                 .filter(scenario -> selected("parity.scenarios", scenario.name()))
                 .toList();
         assertThat(scenarios).isNotEmpty();
         var problems = new ConcurrentLinkedQueue<String>();
 
         inParallel(
-                startRunners(List.of(), 2),
+                startRunners(2, preparation),
                 runner -> inParallel(scenarios, scenario -> problems.addAll(scenario.run(runner))));
 
-        Files.write(Files.createDirectories(RESULTS).resolve("commands.txt"), problems);
+        Files.write(Files.createDirectories(RESULTS).resolve(report), problems);
         assertThat(String.join("\n", problems)).isEmpty();
     }
 
@@ -110,7 +146,7 @@ class ComposeParityTest {
         return List.of(System.getProperty(property, name).split(",")).contains(name);
     }
 
-    private List<ProjectRunner> startRunners(List<ProjectShape> shapes, int nodes) throws IOException {
+    private List<ProjectRunner> startRunners(int nodes, Preparation preparation) throws IOException {
         var runners = new ArrayList<ProjectRunner>();
         var builders = new ArrayList<Host>();
         if (selected("parity.sides", ComposeRunner.NAME)) {
@@ -129,8 +165,7 @@ class ComposeParityTest {
             cleanups.push(() -> runner.cluster().keepLogs(RESULTS.getFileName().toString()));
             runners.add(runner);
         }
-        ProgramImages.load(
-                shapes,
+        preparation.prepare(
                 runners.stream()
                         .flatMap(runner -> runner.lab().hosts().stream())
                         .toList(),

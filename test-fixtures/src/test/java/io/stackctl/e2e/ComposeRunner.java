@@ -68,7 +68,7 @@ record ComposeRunner(Lab lab, Path directory, ClientShell shell) implements Proj
     @Override
     public String shellFunctions() {
         return """
-                PRUNE=--remove-orphans FILE=-f SERVICE_LABEL=com.docker.compose.service
+                PROJECT= PRUNE=--remove-orphans FILE=-f SERVICE_LABEL=com.docker.compose.service
                 tool() { docker compose "$@"; }
                 up() { tool up --detach --wait "$@" >&2; }
                 only() { echo "$1"; }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DeliberateDifferenceTest {
@@ -14,7 +15,7 @@ class DeliberateDifferenceTest {
 
         assertThat(DeliberateDifference.ALL)
                 .allSatisfy(difference -> assertThat(manual).contains("\n| " + difference.topic() + " |"));
-        assertThat(CommandScenario.all().stream()
+        assertThat(Stream.concat(CommandScenario.everyday().stream(), CommandScenario.migrations().stream())
                         .flatMap(scenario -> scenario.steps().stream())
                         .flatMap(step -> step.topic().stream()))
                 .isNotEmpty()

@@ -12,19 +12,38 @@ final class ProgramImages {
 
     private ProgramImages() {}
 
+    private static Image postgres() {
+        return new Image(
+                "test/postgres:1",
+                Stream.of("postgres", "initdb", "psql")
+                        .map(program -> "/usr/lib/postgresql/*/bin/" + program)
+                        .toList(),
+                SampleProject.FILES,
+                List.of(
+                        "ENV PATH=/bin:/postgres/bin PGDATA=/var/lib/postgresql/data",
+                        "VOLUME /var/lib/postgresql/data",
+                        "ENTRYPOINT [\"docker-entrypoint.sh\"]",
+                        "CMD [\"postgres\"]"));
+    }
+
+    private static Image alembic() {
+        return new Image(
+                "test/alembic:1",
+                List.of("/usr/bin/python3", "/usr/lib/python3/dist-packages/psycopg2/*.so"),
+                """
+                cp -a --parents /usr/lib/python3.* /usr/bin/alembic /image
+                rm -rf /image/usr/lib/python3.*/config-* /image/usr/lib/python3.*/test
+                ln -s /bin/python3 /image/usr/bin/
+                for module in alembic sqlalchemy mako markupsafe psycopg2 typing_extensions; do
+                  find /usr/lib/python3/dist-packages -maxdepth 1 -iname "$module*" -exec cp -a --parents {} /image ';'
+                done
+                """,
+                List.of("ENV PATH=/bin:/usr/bin"));
+    }
+
     private static List<Image> all() {
         return List.of(
-                new Image(
-                        "test/postgres:1",
-                        Stream.of("postgres", "initdb", "psql")
-                                .map(program -> "/usr/lib/postgresql/*/bin/" + program)
-                                .toList(),
-                        SampleProject.FILES,
-                        List.of(
-                                "ENV PATH=/bin:/postgres/bin PGDATA=/var/lib/postgresql/data",
-                                "VOLUME /var/lib/postgresql/data",
-                                "ENTRYPOINT [\"docker-entrypoint.sh\"]",
-                                "CMD [\"postgres\"]")),
+                postgres(),
                 new Image(
                         "test/redis:1",
                         List.of("/usr/bin/redis-server", "/usr/bin/redis-cli"),
@@ -71,15 +90,16 @@ final class ProgramImages {
                     .distinct()
                     .toList();
             if (!hosts.isEmpty()) {
-                var archive = DebianImage.archive(
-                        runners.getFirst(),
-                        packages,
-                        image.moreFiles(),
-                        image.programs().toArray(String[]::new));
-                hosts.parallelStream()
-                        .forEach(host -> DebianImage.importInto(host, archive, image.name(), image.instructions()));
+                load(hosts, packages, image);
             }
         }
+    }
+
+    /** Imports PostgreSQL into the {@code runners}, and Python with Alembic into the {@code builders}. */
+    static void loadForMigrations(List<Host> runners, List<Host> builders) {
+        var packages = PackageLayer.with("postgresql", "alembic", "python3-psycopg2");
+        load(runners, packages, postgres());
+        load(builders, packages, alembic());
     }
 
     /** Imports PostgreSQL, Traefik and RabbitMQ. */
@@ -105,9 +125,14 @@ final class ProgramImages {
     }
 
     private static void load(Host host, PackageLayer packages, Image image) {
+        load(List.of(host), packages, image);
+    }
+
+    private static void load(List<Host> hosts, PackageLayer packages, Image image) {
         Path archive = DebianImage.archive(
-                host, packages, image.moreFiles(), image.programs().toArray(String[]::new));
-        DebianImage.importInto(host, archive, image.name(), image.instructions());
+                hosts.getFirst(), packages, image.moreFiles(), image.programs().toArray(String[]::new));
+        hosts.parallelStream()
+                .forEach(host -> DebianImage.importInto(host, archive, image.name(), image.instructions()));
     }
 
     private static PackageLayer packages() {
