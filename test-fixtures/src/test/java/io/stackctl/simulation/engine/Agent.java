@@ -9,6 +9,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.reason.ListeningPorts;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.node.agent.task.TaskAbandonment;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.ServiceSpec;
@@ -307,7 +308,8 @@ public final class Agent {
         ListeningPorts ports = Optional.ofNullable(containers.get(key))
                 .map(container -> container.reportedPorts)
                 .orElse(ListeningPorts.UNKNOWN);
-        send(() -> world.leader.report(node, key, phase, ports));
+        Optional<String> error = phase.failure() ? Images.error(image(key)).map(TaskError::text) : Optional.empty();
+        send(() -> world.leader.report(node, key, phase, ports, error));
     }
 
     /** Sends a message to the leader, subject to simulated loss, delay and duplication. */

@@ -1,8 +1,10 @@
 package io.stackctl.simulation.engine;
 
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -39,6 +41,14 @@ public final class Images {
 
     public static final Duration DEMAND_DELAY = Duration.ofSeconds(50);
 
+    /** Followed by the code with which the program exits during its start. */
+    public static final String EXITS_WITH = "broken-exit:";
+
+    public static final String OUT_OF_MEMORY = "broken-memory";
+    public static final String FAILS_CHECK = "broken-health";
+    public static final String NOT_IN_REGISTRY = "missing-from-registry";
+
+    private static final int KILLED = 137;
     private static final Set<Integer> USUAL_PORTS = Set.of(80);
 
     private Images() {}
@@ -83,6 +93,19 @@ public final class Images {
                 .map(port -> port.substring(prefix.length()))
                 .map(Integer::valueOf)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The error that an agent reports with the failure. For most behaviors, it reports only the phase. */
+    static Optional<TaskError> error(String behavior) {
+        if (behavior.startsWith(EXITS_WITH)) {
+            return Optional.of(new TaskError.Exited(Integer.parseInt(behavior.substring(EXITS_WITH.length())), ""));
+        }
+        return switch (behavior) {
+            case OUT_OF_MEMORY -> Optional.of(new TaskError.Exited(KILLED, "the container ran out of memory"));
+            case FAILS_CHECK -> Optional.of(new TaskError.StoppedUnhealthy(KILLED, "connection refused"));
+            case NOT_IN_REGISTRY -> Optional.of(new TaskError.Other("No such image"));
+            default -> Optional.empty();
+        };
     }
 
     /** Whether the program starts and keeps running on every node. */

@@ -88,9 +88,9 @@ public final class Leader {
         receive(new Report(node, task, phase, TaskActivity.untyped(message), error));
     }
 
-    void report(NodeId node, TaskKey task, Phase phase, ListeningPorts ports) {
+    void report(NodeId node, TaskKey task, Phase phase, ListeningPorts ports, Optional<String> error) {
         var activity = TaskActivity.untyped(phase.name().toLowerCase(Locale.ROOT));
-        receive(new Report(node, task, phase, activity.with(ports), Optional.empty()));
+        receive(new Report(node, task, phase, activity.with(ports), error));
     }
 
     private void receive(Report report) {

@@ -14,6 +14,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
@@ -21,6 +22,7 @@ import io.stackctl.simulation.operator.Handlers;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.DescribeRevisionRequest;
 import io.stackctl.wire.proto.ListNodesReply;
 import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.ListServicesReply;
@@ -37,6 +39,7 @@ import io.stackctl.wire.proto.LogLine;
 import io.stackctl.wire.proto.LogsRequest;
 import io.stackctl.wire.proto.RollbackStackRequest;
 import io.stackctl.wire.proto.StackPhaseMessage;
+import io.stackctl.wire.proto.StackSpecMessage;
 import io.stackctl.wire.proto.StackStatusMessage;
 import io.stackctl.wire.proto.WatchStackRequest;
 import java.io.IOException;
@@ -165,6 +168,11 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
     }
 
     @Override
+    public void describeRevision(DescribeRevisionRequest request, StreamObserver<StackSpecMessage> observer) {
+        Replies.respond(observer, () -> StackDescriptions.reply(world.state, request));
+    }
+
+    @Override
     public void listNodes(ListNodesRequest request, StreamObserver<ListNodesReply> observer) {
         respond(observer, listings().nodes("m1", "m1", List.of()));
     }
@@ -190,7 +198,9 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
         var spec = world.state.spec(task.spec());
         boolean ran = task.phase() != Phase.REJECTED;
         TaskError error;
-        if (!ran) {
+        if (status.typedError().isPresent()) {
+            error = status.typedError().get();
+        } else if (!ran) {
             error = new TaskError.Other("No such image: " + spec.container().image());
         } else if (Images.behavior(spec).equals(UNHEALTHY)) {
             error = new TaskError.StoppedUnhealthy(137, "/bin/sh: curl: not found");
