@@ -13,6 +13,11 @@ public record Remedy(String text) {
         return NONE.thenRun(introduction, arguments);
     }
 
+    /** The advice for a service about whose problem nothing more specific is known. */
+    public static Remedy inspection(String service) {
+        return run("find the cause with", "service", "ps", "--no-trunc", service);
+    }
+
     /** Appends another command, as in {@link #run}. */
     public Remedy thenRun(String introduction, String... arguments) {
         String command = ("stackctl " + String.join(" ", arguments)).strip();

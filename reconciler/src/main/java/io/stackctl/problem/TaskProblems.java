@@ -45,7 +45,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
     }
 
     static Remedy inspection(Service service) {
-        return Remedy.run("find the cause with", "service", "ps", "--no-trunc", service.name());
+        return Remedy.inspection(service.name());
     }
 
     /** Follows "task" or "run", as in {@code task 2} and {@code task on node1}. */

@@ -2,12 +2,11 @@ package io.stackctl.report;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
-import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
-import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.report.ReleaseFacts.WitnessedTask;
 import io.stackctl.rollout.IgnoredFailures;
 import java.util.ArrayList;
@@ -16,19 +15,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the task that explains a failure, among those that exist and those that a waiting command has seen. */
+/**
+ * Finds the task that explains a failure, among those that exist and those that a waiting command has seen. The task
+ * history also holds the failures of earlier releases, so no lookup falls back to whichever task failed last.
+ */
 final class BlamedTasks {
     private static final Comparator<WitnessedTask> BY_AGE =
             Comparator.comparing(found -> found.task().creationOrder());
 
-    private final ReleaseFacts facts;
+    private final List<ServiceState> services;
+    private final List<WitnessedTask> witnessed;
     private @Nullable Map<String, List<WitnessedTask>> byService;
 
-    BlamedTasks(ReleaseFacts facts) {
-        this.facts = facts;
+    BlamedTasks(List<ServiceState> services, List<WitnessedTask> witnessed) {
+        this.services = services;
+        this.witnessed = witnessed;
     }
 
     Optional<WitnessedTask> named(String id) {
@@ -42,7 +47,7 @@ final class BlamedTasks {
     }
 
     private static boolean replacesFailure(Task task) {
-        return task.alive() && task.attempts().early() > 0 && !isFailing(task);
+        return task.phase() != Phase.COMPLETE && task.attempts().early() > 0 && !isFailing(task);
     }
 
     private static boolean isFailureBefore(Task task, Task replacement) {
@@ -51,71 +56,81 @@ final class BlamedTasks {
                 && task.slot().equals(replacement.slot());
     }
 
-    /** The latest failure of the version whose rollout has stopped. */
-    Optional<WitnessedTask> latestFailure(ServiceState service) {
-        return of(service)
-                .filter(found -> isFailing(found.task()) && belongsToStoppedRollout(found, service.service()))
-                .max(BY_AGE);
-    }
-
-    private boolean belongsToStoppedRollout(WitnessedTask found, Service service) {
-        boolean current = found.task().version().equals(service.version());
-        if (service.progress() instanceof Progress.Paused) {
-            return current;
+    /** The task behind the cause that the service's rollout has recorded. */
+    Optional<WitnessedTask> ofRollout(ServiceState service, RolloutCause cause) {
+        Optional<WitnessedTask> named = cause.failedTask().flatMap(this::named);
+        if (named.isPresent() || !(service.service().progress() instanceof Progress.Paused paused)) {
+            return named;
         }
-        return !current || (facts.witnessed().contains(found) && isNew(found.task()) && !belongsToRollback(found));
+        if (cause.failedTask().isPresent()) {
+            // A paused rollout keeps restarting its task, and those attempts push the first one out of the history.
+            return unrecovered(
+                    service,
+                    task -> hasCurrentSpec(task, service) && !task.status().at().isBefore(paused.at()));
+        }
+        return countsTasks(cause) ? unrecovered(service, task -> hasCurrentSpec(task, service)) : Optional.empty();
     }
 
-    /** The service's latest failure in the revision that the rollback undid. */
-    Optional<WitnessedTask> latestUndone(ServiceState service, Stack stack, StackRevision rollback) {
+    /** The task behind a cause that names none, in the revision that {@code rollback} undid. */
+    Optional<WitnessedTask> ofUndone(ServiceState service, RolloutCause cause, Stack stack, StackRevision rollback) {
+        if (!countsTasks(cause)) {
+            return Optional.empty();
+        }
         return of(service)
-                .filter(found -> isFailing(found.task()) && belongsToUndone(found.task(), stack, rollback))
+                .filter(found -> isFailing(found.task()) && belongsToUndone(found, stack, rollback))
                 .max(BY_AGE);
     }
 
-    private static boolean belongsToUndone(Task task, Stack stack, StackRevision rollback) {
+    /** Other causes, such as a closed port, are not the failure of any task. */
+    private static boolean countsTasks(RolloutCause cause) {
+        return cause instanceof RolloutCause.RollbackRefused refused
+                ? countsTasks(refused.failure())
+                : cause instanceof RolloutCause.TasksNotStarted;
+    }
+
+    private static boolean belongsToUndone(WitnessedTask found, Stack stack, StackRevision rollback) {
+        Task task = found.task();
+        if (task.createdAt().isAfter(rollback.at())) {
+            return false;
+        }
+        // No revision lists a pre-deploy job, but each release that runs it gives it a new spec.
+        if (found.service().service().preDeploy()) {
+            return hasCurrentSpec(task, found.service());
+        }
         return !rollback.services().containsValue(task.spec())
                 && stack.revisions().stream()
                         .anyMatch(revision -> revision.number() == rollback.number() - 1
                                 && revision.services().containsValue(task.spec()));
     }
 
-    /** The first task of the awaited release that was seen to fail during a rollout. */
-    Optional<WitnessedTask> firstWitnessed() {
-        return facts.witnessed().stream()
-                .filter(found -> isFailing(found.task())
-                        && isNew(found.task())
-                        && !belongsToRollback(found)
-                        && !(found.service().service().progress() instanceof Progress.Settled))
-                .findFirst();
-    }
-
     /** The latest failure in a slot that does not serve the current version yet. */
     Optional<WitnessedTask> stillFailing() {
-        return existing()
-                .filter(found -> isFailing(found.task())
-                        && found.task()
-                                .version()
-                                .equals(found.service().service().version())
-                        && !hasRecovered(found))
+        return services.stream()
+                .flatMap(service -> unrecovered(service, task -> hasCurrentSpec(task, service)).stream())
                 .max(BY_AGE);
     }
 
-    private static boolean hasRecovered(WitnessedTask failed) {
-        return failed.service().tasks().stream()
-                .anyMatch(task -> task.slot().equals(failed.task().slot())
-                        && task.creationOrder().compareTo(failed.task().creationOrder()) > 0
-                        && (task.serving() instanceof Serving.In || task.phase() == Phase.COMPLETE));
+    /** The latest of the matching failures that is still the reason why its slot does not work. */
+    Optional<WitnessedTask> unrecovered(ServiceState service, Predicate<Task> filter) {
+        return existing(service)
+                .filter(found -> isFailing(found.task()) && filter.test(found.task()))
+                .sorted(BY_AGE.reversed())
+                .filter(found -> !isOvertaken(found.task(), service))
+                .findFirst();
     }
 
-    private static boolean belongsToRollback(WitnessedTask found) {
-        Service service = found.service().service();
-        return Rollbacks.direction(service).equals(Optional.of(Progress.Direction.BACK))
-                && found.task().version().equals(service.version());
+    /** A rollback returns to an old spec, whose failures from before the undone release must not count. */
+    private static boolean isOvertaken(Task failed, ServiceState service) {
+        return service.tasks().stream()
+                .filter(task -> task.slot().equals(failed.slot())
+                        && task.creationOrder().compareTo(failed.creationOrder()) > 0)
+                .anyMatch(task -> task.serving() instanceof Serving.In
+                        || task.phase() == Phase.COMPLETE
+                        || !(task.spec().equals(failed.spec()) || hasCurrentSpec(task, service)));
     }
 
-    private boolean isNew(Task task) {
-        return task.creationOrder().revision().compareTo(facts.expected().revision()) >= 0;
+    private static boolean hasCurrentSpec(Task task, ServiceState service) {
+        return task.spec().equals(service.service().spec());
     }
 
     private static boolean isFailing(Task task) {
@@ -137,11 +152,10 @@ final class BlamedTasks {
 
     /** What was witnessed comes first, because a rollback clears the error of a task that it stops. */
     private Stream<WitnessedTask> all() {
-        return Stream.concat(facts.witnessed().stream(), existing());
+        return Stream.concat(witnessed.stream(), services.stream().flatMap(BlamedTasks::existing));
     }
 
-    private Stream<WitnessedTask> existing() {
-        return facts.status().services().stream()
-                .flatMap(service -> service.tasks().stream().map(task -> new WitnessedTask(service, task)));
+    private static Stream<WitnessedTask> existing(ServiceState service) {
+        return service.tasks().stream().map(task -> new WitnessedTask(service, task));
     }
 }

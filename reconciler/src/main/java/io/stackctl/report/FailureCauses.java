@@ -8,7 +8,6 @@ import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
-import io.stackctl.release.Release;
 import io.stackctl.report.ReleaseFacts.WitnessedTask;
 import io.stackctl.rollout.ServiceVerdict;
 import java.time.Instant;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Traces the faults of a release, and the failures that services and revisions record, to their causes. */
@@ -33,8 +33,8 @@ public final class FailureCauses {
     /** How much a stopped rollout says about the failure, the most first. */
     private enum Relevance {
         OWN_FAILURE,
-        /** The service was rolled back or is a pre-deploy job, so its failure may belong to an earlier release. */
-        POSSIBLY_EARLIER,
+        /** The service was rolled back or is a pre-deploy job, so its failure no longer holds up the stack. */
+        UNDONE_FAILURE,
         HELD_BACK,
         /** The rollout only followed another service or a request. */
         CONSEQUENCE
@@ -51,7 +51,7 @@ public final class FailureCauses {
 
     FailureCauses(ReleaseFacts facts, Verdict outcome) {
         this.facts = facts;
-        this.tasks = new BlamedTasks(facts);
+        this.tasks = new BlamedTasks(facts.status().services(), facts.witnessed());
         facts.status()
                 .services()
                 .forEach(service -> servicesByName
@@ -73,20 +73,42 @@ public final class FailureCauses {
             return List.of(new Fault.RevisionUndone(status.rollbackReason().get(), status.failedTask()));
         }
         return status.services().stream()
-                .filter(service -> service.service().progress() instanceof Progress.Rolling)
-                .flatMap(service -> undoneFailure(service).stream())
+                .filter(service -> service.service().progress() instanceof Progress.Rolling
+                        && !facts.failedInEarlierRelease(service))
+                .flatMap(service -> recordedCause(service)
+                        .filter(FailureCauses::isOwnFailure)
+                        .<Fault>map(cause -> new Fault.RolloutStopped(service.name(), cause))
+                        .stream())
                 .toList();
     }
 
     /** The causes of the release's failure, the first cause first. */
     List<FailureCause> ofRelease() {
-        return wasUndone() ? List.of(cause(faults.getFirst())) : ranked(faults);
+        if (wasUndone()) {
+            return List.of(cause(faults.getFirst()));
+        }
+        List<Fault> own = faults.stream().filter(fault -> !isEarlier(fault)).toList();
+        return own.isEmpty() && !faults.isEmpty()
+                ? List.of(FailureCause.withoutTask(Optional.empty(), StoredCauses.UNKNOWN))
+                : ranked(own);
+    }
+
+    private boolean isEarlier(Fault fault) {
+        return fault instanceof Fault.RolloutStopped stopped
+                && facts.failedInEarlierRelease(service(stopped.service()));
+    }
+
+    private boolean stoppedRollback(Fault fault) {
+        return fault instanceof Fault.RolloutStopped stopped
+                && service(stopped.service()).service().progress() instanceof Progress.Paused paused
+                && paused.direction() == Progress.Direction.BACK;
     }
 
     /** Why the automatic rollback failed or was refused. */
     Optional<FailureCause> ofRollback() {
         if (wasUndone()) {
-            return ranked(faults.subList(1, faults.size())).stream().findFirst();
+            return ranked(faults.stream().filter(this::stoppedRollback).toList()).stream()
+                    .findFirst();
         }
         for (Fault fault : faults) {
             if (fault instanceof Fault.RolloutStopped(var service, RolloutCause.RollbackRefused refused)) {
@@ -108,7 +130,7 @@ public final class FailureCauses {
 
     /** The reason to show beside the service's state. Scripts read {@link ServiceHealth#reason} instead. */
     public String reason(ServiceState service, ServiceHealth health) {
-        return explains(health)
+        return explains(health) && !facts.failedInEarlierRelease(service)
                 ? ofService(service).map(FailureCause::summary).orElse(health.reason())
                 : health.reason();
     }
@@ -160,13 +182,30 @@ public final class FailureCauses {
         if (!(rollback.origin() instanceof RevisionOrigin.AutomaticRollback)) {
             return Optional.empty();
         }
-        var message = RollbackMessage.decode(rollback.message());
+        return Optional.of(ofUndone(
+                RollbackMessage.decode(rollback.message()),
+                rollback.origin().failedTask(),
+                (service, cause) -> tasks.ofUndone(service, cause, stack, rollback)));
+    }
+
+    /** {@code unnamed} finds the task of a cause that names none. */
+    private FailureCause ofUndone(
+            RollbackMessage message,
+            Optional<String> failedTask,
+            BiFunction<ServiceState, RolloutCause, Optional<WitnessedTask>> unnamed) {
         Optional<ServiceState> service = message.service().flatMap(this::serviceNamed);
-        return message.cause()
-                .map(cause -> withRefusals(
-                        service.map(found -> ofRollout(found, cause, tasks.latestUndone(found, stack, rollback)))
-                                .orElseGet(() -> withoutTask(Optional.empty(), message.service(), cause)),
-                        cause));
+        Optional<FailureCause> ofTask = failedTask
+                .or(() -> message.cause().flatMap(RolloutCause::failedTask))
+                .flatMap(tasks::named)
+                .or(() -> service.flatMap(found -> message.cause().flatMap(cause -> unnamed.apply(found, cause))))
+                .map(this::describe);
+        if (message.cause().isEmpty()) {
+            return ofTask.orElseGet(() -> FailureCause.withoutTask(Optional.empty(), StoredCauses.UNKNOWN));
+        }
+        RolloutCause cause = message.cause().get();
+        Optional<String> shownName = service.map(ServiceState::shortName).or(message::service);
+        return withRefusals(
+                ofTask.orElseGet(() -> withoutTask(service.map(ServiceState::name), shownName, cause)), cause);
     }
 
     private Optional<ServiceState> serviceNamed(String name) {
@@ -200,7 +239,7 @@ public final class FailureCauses {
             var service = service(name).service();
             return service.progress() instanceof Progress.Paused && !service.preDeploy()
                     ? Relevance.OWN_FAILURE
-                    : Relevance.POSSIBLY_EARLIER;
+                    : Relevance.UNDONE_FAILURE;
         }
         return cause instanceof RolloutCause.DependencyFailed || cause instanceof RolloutCause.Interrupted
                 ? Relevance.HELD_BACK
@@ -239,9 +278,7 @@ public final class FailureCauses {
             case Fault.TaskEnded(var name, var task) -> TaskFailureSummary.of(task, service(name), facts);
             case Fault.NotRecovered(var name) -> {
                 ServiceState service = service(name);
-                Optional<Task> task = service.tasks().stream()
-                        .filter(other -> other.phase().failure())
-                        .max(Comparator.comparing(Task::creationOrder));
+                Optional<Task> task = tasks.unrecovered(service, _ -> true).map(WitnessedTask::task);
                 String summary = service.shortName() + " did not recover with a new attempt";
                 yield new FailureCause(Optional.of(name), summary, task, List.of());
             }
@@ -253,14 +290,7 @@ public final class FailureCauses {
     }
 
     private FailureCause ofRollout(ServiceState service, RolloutCause cause) {
-        return ofRollout(service, cause, tasks.latestFailure(service));
-    }
-
-    /** Restarts can push the blamed task out of the history. Another failed task of its version then stands in. */
-    private FailureCause ofRollout(ServiceState service, RolloutCause cause, Optional<WitnessedTask> standIn) {
-        return cause.failedTask()
-                .flatMap(tasks::named)
-                .or(() -> standIn)
+        return tasks.ofRollout(service, cause)
                 .filter(_ -> isOwnFailure(cause))
                 .map(this::describe)
                 .orElseGet(() -> withoutTask(Optional.of(service.name()), Optional.of(service.shortName()), cause));
@@ -274,49 +304,27 @@ public final class FailureCauses {
         String summary = switch (cause) {
             case RolloutCause.ReleaseFailed failed -> "another service failed in revision " + failed.failedRevision();
             case RolloutCause.ReleaseCanceled _ -> "the release was canceled";
-            case RolloutCause.TaskFailed _ -> prefix + "a new task failed, and is no longer in the task history";
-            default -> prefix + TaskError.redactProbeOutput(cause.text());
+            default -> prefix + TaskError.redactProbeOutput(StoredCauses.text(cause));
         };
         return FailureCause.withoutTask(service, summary);
     }
 
     private FailureCause ofUndoneRevision(Fault.RevisionUndone undone) {
-        Instant undoneAt = facts.history()
-                .flatMap(Stack::current)
-                .map(revision -> revision.at())
-                .orElse(Instant.MIN);
-        Optional<Fault> stopped = facts.status().services().stream()
-                .flatMap(
-                        service -> undoneFailure(service)
-                                .filter(fault -> service.service().preDeploy()
-                                        || !time(fault).isBefore(undoneAt))
-                                .stream())
-                .findFirst();
-        return undone.failedTask()
-                .flatMap(tasks::named)
-                .map(this::describe)
-                .or(() -> stopped.map(this::cause))
-                .or(() -> tasks.firstWitnessed().map(this::describe))
-                .or(() -> facts.history().flatMap(this::undoneByReportedRevision))
-                .orElseGet(
-                        () -> FailureCause.withoutTask(Optional.empty(), TaskError.redactProbeOutput(undone.reason())));
+        return facts.history()
+                .flatMap(this::undoneByReportedRevision)
+                .orElseGet(() -> ofUndone(
+                        RollbackMessage.decode(undone.reason()),
+                        undone.failedTask(),
+                        (service, cause) ->
+                                service.service().preDeploy() ? tasks.ofRollout(service, cause) : Optional.empty()));
     }
 
     /** A client reads the history after the status, so the history may already have a later revision. */
     private Optional<FailureCause> undoneByReportedRevision(Stack stack) {
-        return stack.current()
+        return stack.revisions().stream()
                 .filter(revision -> revision.number() == facts.status().stackRevision())
+                .findFirst()
                 .flatMap(revision -> undoneBy(stack, revision));
-    }
-
-    /** The service's own failure, if that has led to a rollback or has canceled a release. */
-    private static Optional<Fault> undoneFailure(ServiceState service) {
-        Optional<RolloutCause> cause = service.service().progress() instanceof Progress.Paused
-                ? Release.failure(service.service())
-                        .filter(_ -> service.service().preDeploy())
-                        .map(Progress.Paused::cause)
-                : recordedCause(service);
-        return cause.filter(FailureCauses::isOwnFailure).map(own -> new Fault.RolloutStopped(service.name(), own));
     }
 
     private FailureCause ofBrokenService(ServiceState service) {

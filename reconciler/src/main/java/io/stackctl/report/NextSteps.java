@@ -1,6 +1,6 @@
 package io.stackctl.report;
 
-import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class NextSteps {
         return steps;
     }
 
-    /** A task that never ran has no log, and a service that was removed has no tasks. */
+    /** A service's log would mix in the tasks of earlier releases. A service that was removed has no tasks to list. */
     private static NextStep inspection(ReleaseFacts facts, FailureCause cause) {
         Optional<String> service = cause.service().filter(name -> exists(facts.status(), name));
         if (service.isEmpty()) {
@@ -43,10 +43,11 @@ final class NextSteps {
             return NextStep.inspect(
                     facts.scope() == ReleaseFacts.Scope.STACK ? "stackctl ps " + name : "stackctl service ps " + name);
         }
-        return NextStep.inspect(
-                cause.task().filter(NextSteps::hasLog).isPresent()
-                        ? "stackctl logs --tail " + LOG_LINES + " " + service.get()
-                        : "stackctl service ps --no-trunc " + service.get());
+        return NextStep.inspect(cause.task()
+                .filter(task -> hasLog(task, facts.status()))
+                .map(task ->
+                        "stackctl logs --tail " + LOG_LINES + " " + task.id().value())
+                .orElse("stackctl service ps --no-trunc " + service.get()));
     }
 
     private static boolean exists(StackStatus status, String name) {
@@ -55,8 +56,13 @@ final class NextSteps {
                         service.name().equals(name) && !service.service().removing());
     }
 
-    private static boolean hasLog(Task task) {
-        return task.status().container().isPresent() && task.phase() != Phase.REJECTED;
+    /** A task that a waiting command has seen may have been removed since, together with its log. */
+    private static boolean hasLog(Task task, StackStatus status) {
+        return task.status().container().isPresent()
+                && TaskFailureCause.hasStarted(task)
+                && status.services().stream()
+                        .flatMap(service -> service.tasks().stream())
+                        .anyMatch(listed -> listed.id().equals(task.id()) && listed.desired() != Desired.REMOVE);
     }
 
     private static boolean isRollingBack(StackStatus status) {

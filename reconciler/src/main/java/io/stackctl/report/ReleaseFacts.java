@@ -1,16 +1,20 @@
 package io.stackctl.report;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Workload;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.rollout.SlotWait;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.view.StackPhase;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +114,41 @@ public record ReleaseFacts(
                 .map(Task::spec)
                 .forEach(key -> state.specs().get(key).ifPresent(spec -> specs.put(key, spec)));
         return specs;
+    }
+
+    /** The service's health, without a cause that belongs to an earlier release. */
+    public ServiceHealth health(ServiceState service) {
+        ServiceHealth health = ServiceHealth.of(service, status.nodes(), status.at());
+        boolean showsFailure =
+                FailureCauses.explains(health) || service.service().preDeploy();
+        return showsFailure && failedInEarlierRelease(service) ? health.ofEarlierRelease() : health;
+    }
+
+    /**
+     * Whether the failure that the service records was undone before the latest release began. A service keeps that record
+     * until a release changes it. A paused update is never such a failure, because it still holds up the stack.
+     */
+    boolean failedInEarlierRelease(ServiceState state) {
+        Service service = state.service();
+        Optional<Instant> undoneAt = switch (service.progress()) {
+            case Progress.RolledBack rolledBack ->
+                Optional.of(Collections.min(List.of(rolledBack.at(), service.updatedAt())));
+            case Progress.Rolling rolling -> rolling.cause().map(_ -> rolling.startedAt());
+            case Progress.Paused paused -> Optional.of(paused.at()).filter(_ -> service.preDeploy());
+            case Progress.Settled _ -> Optional.empty();
+        };
+        return undoneAt.flatMap(time -> releaseStart().filter(time::isBefore)).isPresent();
+    }
+
+    private Optional<Instant> releaseStart() {
+        return history.flatMap(stack -> stack.revisions().reversed().stream()
+                .filter(revision -> revision.number() <= status.stackRevision() && beginsRelease(revision.origin()))
+                .findFirst()
+                .map(StackRevision::at));
+    }
+
+    private static boolean beginsRelease(RevisionOrigin origin) {
+        return !(origin instanceof RevisionOrigin.AutomaticRollback || origin instanceof RevisionOrigin.ManualChange);
     }
 
     Optional<ServiceSpec> spec(SpecKey key, ServiceState service) {

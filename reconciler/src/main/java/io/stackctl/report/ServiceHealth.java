@@ -97,6 +97,10 @@ public record ServiceHealth(
                 failedTask.map(task -> task.status().at()));
     }
 
+    ServiceHealth ofEarlierRelease() {
+        return new ServiceHealth(level, state, "in an earlier release", Optional.empty(), since);
+    }
+
     private ServiceHealth withSince(Instant start) {
         return new ServiceHealth(level, state, reason, failedTask, Optional.of(start));
     }
@@ -167,8 +171,7 @@ public record ServiceHealth(
             if (placementProblem.isPresent()) {
                 return placementProblem.get();
             }
-            return new ServiceHealth(
-                    Level.FAILED, state, TaskDescriptions.oneLine(paused.why()), newest(this::isCurrentVersionFailure));
+            return explain(Level.FAILED, state, paused.cause());
         }
 
         private State failedState(Progress.Paused paused) {
@@ -178,45 +181,44 @@ public record ServiceHealth(
             if (service.spec().mode().job()) {
                 return State.FAILED;
             }
-            return service.service().previous().isPresent() ? State.UPDATE_FAILED : State.FAILED_TO_START;
+            if (service.service().previous().isPresent()) {
+                return State.UPDATE_FAILED;
+            }
+            boolean ranAndFailed = !SlotHealth.isLongRunning(service.spec())
+                    && blamedTask(paused.cause())
+                            .filter(TaskFailureCause::hasStarted)
+                            .isPresent();
+            return ranAndFailed ? State.FAILED : State.FAILED_TO_START;
         }
 
-        /** If the cause names a failed task, the reason is that task's error. */
+        /** If a task is behind the cause, the reason is that task's error. */
         private ServiceHealth explain(Level level, State state, RolloutCause cause) {
-            if (cause.failedTask().isEmpty()) {
-                return withoutTask(level, state, cause.text());
-            }
-            String id = cause.failedTask().get();
-            Optional<Task> failedTask = newest(task -> task.id().value().equals(id));
+            Optional<Task> failedTask = blamedTask(cause);
             if (failedTask.isEmpty()) {
-                // Repeated restarts have pushed the named task out of the task history.
-                failedTask = newest(task -> task.phase().failure());
+                return withoutTask(level, state, StoredCauses.text(cause));
             }
-            String reason = failedTask
-                    .map(this::describeCause)
-                    .orElse("a new task failed, and is no longer in the task history");
+            String reason = describeCause(failedTask.get());
             if (cause instanceof RolloutCause.RollbackRefused refused) {
                 reason += TaskDescriptions.oneLine(refused.refusalText());
             }
             return new ServiceHealth(level, state, reason, failedTask);
         }
 
-        /**
-         * Explains why the task stopped a rollout. If it neither failed nor exited, it must have missed the progress
-         * deadline.
-         */
+        private Optional<Task> blamedTask(RolloutCause cause) {
+            return new BlamedTasks(List.of(service), List.of())
+                    .ofRollout(service, cause)
+                    .map(ReleaseFacts.WitnessedTask::task);
+        }
+
+        /** Explains why the task stopped a rollout, or does not start. */
         private String describeCause(Task task) {
             if (task.phase().failure() || task.phase() == Phase.COMPLETE) {
                 return failure(task);
             }
-            String missed = task.status().unhealthy()
-                    ? " did not become healthy in time"
-                    : " was not serving within x-progress-deadline";
-            Optional<String> detail =
-                    task.waiting().or(task.status()::error).or(() -> TaskWaits.reason(task, service.tasks(), now));
-            return label(task)
-                    + missed
-                    + detail.map(text -> ": " + TaskDescriptions.oneLine(text)).orElse("");
+            if (task.status().unhealthy()) {
+                return label(task) + " did not become healthy in time: " + TaskDescriptions.cause(task);
+            }
+            return label(task) + " " + UnreadyTasks.event(task, service, "", nodes, now);
         }
 
         /** Problems of the tasks themselves, which can occur in any state of a rollout. */
@@ -478,11 +480,6 @@ public record ServiceHealth(
                     || nodes.stream()
                             .anyMatch(node -> node.status().state() == Node.State.DOWN
                                     && task.node().equals(Optional.of(node.id())));
-        }
-
-        private boolean isCurrentVersionFailure(Task task) {
-            return task.phase().failure()
-                    && task.version().equals(service.service().version());
         }
 
         private Optional<Task> newest(Predicate<Task> filter) {

@@ -1,5 +1,7 @@
 package io.stackctl.report;
 
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
 
@@ -29,6 +31,21 @@ public final class TaskFailureCause {
     /** Like {@link #of}, but never with a health check's output. */
     public static String withoutProbeOutput(Task task) {
         return task.status().hasError(TaskError.Unhealthy.class) ? "unhealthy" : of(task);
+    }
+
+    /** Whether the task's process has run. A container also exists if its command or its user was not found. */
+    public static boolean hasStarted(Task task) {
+        Status status = task.status();
+        if (status.phase() == Phase.REJECTED) {
+            return false;
+        }
+        return status.runningSince().isPresent()
+                || status.exitCode().isPresent()
+                || status.hasError(TaskError.Exited.class)
+                || status.hasError(TaskError.StoppedUnhealthy.class)
+                || status.unhealthy()
+                || status.activity().failedCheck().isPresent()
+                || (status.phase() == Phase.STARTING && status.message().equals(Status.PROCESS_STARTED));
     }
 
     /** Replaces control characters with spaces. */

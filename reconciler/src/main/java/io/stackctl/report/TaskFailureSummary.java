@@ -49,17 +49,13 @@ final class TaskFailureSummary {
             return "exited with code " + exitCode.get() + place;
         }
         if (ended) {
-            boolean ran = task.status().runningSince().isPresent() || task.phase() == Phase.ORPHANED;
+            boolean ran = TaskFailureCause.hasStarted(task) || task.phase() == Phase.ORPHANED;
             return (ran ? "ended" : "could not start") + place + detail(TaskDescriptions.cause(task));
         }
         if (task.status().activity().failedCheck().isPresent()) {
             return "has not passed its health check" + place;
         }
-        if (task.alive() && task.attempts().early() > 0) {
-            return "keeps failing" + place;
-        }
-        return "was not serving within x-progress-deadline" + place
-                + detail(TaskDescriptions.waitReason(task, service, status.nodes(), status.at()));
+        return UnreadyTasks.event(task, service, place, status.nodes(), status.at());
     }
 
     private static String detail(String text) {

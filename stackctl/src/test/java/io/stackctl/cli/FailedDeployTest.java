@@ -10,6 +10,9 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.StackRevision.Result;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.spec.Mode;
@@ -93,13 +96,13 @@ class FailedDeployTest {
                 .containsOnlyOnce("FAILED")
                 .containsOnlyOnce("exit 1 after")
                 .containsOnlyOnce("3 tasks failed")
-                .doesNotContain("new2")
+                .doesNotContain("task new2")
                 .endsWith("""
                         web: 3 tasks failed: exit 1
                         deploy of demo failed and was not rolled back: web.2 (app:1) exited with code 1 on node-b
                           Cause:    web.2 (app:1) exited with code 1 on node-b
                           Serving:  web 3 of 3, on an earlier version
-                          Next:     stackctl logs --tail 20 demo_web
+                          Next:     stackctl logs --tail 20 new2
                                     Roll back with: stackctl rollback demo
                         """);
     }
@@ -108,7 +111,7 @@ class FailedDeployTest {
     void noRollbackIsSuggestedIfNoRevisionHasSettled() {
         cluster.revisions.addAll(List.of(Samples.revision(1, Result.FAILED), Samples.revision(2, Result.PAUSED)));
         pausesAfter(1, 1);
-        assertThat(deploy("plain").err()).endsWith("\n  Next:     stackctl logs --tail 20 demo_web\n");
+        assertThat(deploy("plain").err()).endsWith("\n  Next:     stackctl logs --tail 20 new2\n");
     }
 
     @Test
@@ -153,7 +156,7 @@ class FailedDeployTest {
                 .version(2)
                 .progress(PAUSED)
                 .task(task(2, Phase.STARTING).id("new2").version(2).error("not listening on port 80"));
-        cluster.states.add(status(105, StackPhase.PAUSED, deaf.build()));
+        cluster.states.add(pausedAfterDeadline(deaf.build()));
         assertThat(deploy("plain").err()).contains("x-progress-deadline on node-b: not listening on port 80\n");
     }
 
@@ -163,11 +166,81 @@ class FailedDeployTest {
                 .version(2)
                 .progress(PAUSED)
                 .task(task(2, Phase.STARTING).id("new2").version(2));
-        cluster.states.add(status(105, StackPhase.PAUSED, stuck.build()));
+        cluster.states.add(pausedAfterDeadline(stuck.build()));
         assertThat(deploy("plain").err())
                 .contains(
                         "Cause:    web.2 (app:1) was not serving within x-progress-deadline on node-b",
                         "Serving:  web is DOWN: 0 of 2 replicas serve\n");
+    }
+
+    @Test
+    void theDeadlineIsNotBlamedBeforeItHasPassed() {
+        var stopped = service("web")
+                .version(2)
+                .progress(PAUSED)
+                .task(task(2, Phase.SHUTDOWN).id("new2").version(2).desired(Desired.SHUTDOWN));
+        cluster.states.add(status(105, StackPhase.PAUSED, stopped.build()));
+        assertThat(deploy("plain").err())
+                .contains("Cause:    web.2 (app:1) was not serving on node-b; the cause is not known\n");
+    }
+
+    @Test
+    void anEarlierCrashDoesNotStandInForARemovedTask() {
+        var web = service("web")
+                .version(2)
+                .progress(PAUSED)
+                .task(crashed(1, 9).version(1).born(50));
+        cluster.states.add(status(105, StackPhase.PAUSED, web.build()));
+        assertThat(deploy("plain").err())
+                .contains("the cause is not known", "Next:     stackctl service ps")
+                .doesNotContain("code 9");
+    }
+
+    @Test
+    void aContainerThatNeverStartedHasNoLogToShow() {
+        ServiceState web = service("web")
+                .version(2)
+                .progress(PAUSED)
+                .task(task(2, Phase.FAILED).id("new2").version(2).desired(Desired.SHUTDOWN))
+                .build();
+        Task task = web.tasks().getFirst();
+        var created = new Status(
+                Phase.FAILED,
+                task.status().at(),
+                task.status().activity(),
+                Optional.of(new TaskError.Other("unable to find user app")),
+                Optional.empty(),
+                Optional.of("container"),
+                Optional.empty(),
+                List.of(),
+                false,
+                List.of(),
+                task.status().anonymousVolumes());
+        cluster.states.add(status(
+                105,
+                StackPhase.PAUSED,
+                new ServiceState(
+                        web.service(),
+                        web.spec(),
+                        List.of(task.reporting(created)),
+                        web.stackName(),
+                        web.previousSpec())));
+        assertThat(deploy("plain").err())
+                .contains("could not start on node-b: unable to find user app")
+                .contains("Next:     stackctl service ps --no-trunc demo_web");
+    }
+
+    private static StackStatus pausedAfterDeadline(ServiceState service) {
+        StackStatus paused = status(105, StackPhase.PAUSED, service);
+        return new StackStatus(
+                paused.revision(),
+                paused.name(),
+                paused.phase(),
+                paused.stackRevision(),
+                paused.services(),
+                paused.nodes(),
+                paused.at().plus(service.spec().pace().progressDeadline()),
+                Optional.empty());
     }
 
     @Test

@@ -25,6 +25,7 @@ import org.w3c.dom.Element;
 
 /** Tests the output for CI pipelines: annotations, log groups and JUnit reports. */
 class PipelineTest {
+    private static final String CAUSE = "update rolled back due to failure or early termination of task web-2-100";
     private static final String UNHEALTHY =
             "task: non-zero exit (137): dockerexec: unhealthy container: GET /health\n503 no database";
 
@@ -61,7 +62,7 @@ class PipelineTest {
                 api,
                 service("web")
                         .task(serving(1))
-                        .progress(new Progress.RolledBack("1 of 2 tasks failed", Samples.START))
+                        .progress(new Progress.RolledBack(CAUSE, Samples.START))
                         .build()));
     }
 
@@ -96,7 +97,7 @@ class PipelineTest {
                 .isEqualTo("::error title=demo::deploy of demo failed and was rolled back"
                         + "%0A  Cause:    web.2 (app:1) failed its health check on node-b"
                         + "%0A  Serving:  web 1 of 2, on app:1%0A            api 2 of 2, on app:1"
-                        + "%0A  Next:     stackctl logs --tail 20 demo_web");
+                        + "%0A  Next:     stackctl service ps --no-trunc demo_web");
         assertThat(run.err())
                 .contains(
                         "failed and was rolled back: web.2 (app:1) failed its health check on node-b\n::stop-commands::",
@@ -131,10 +132,10 @@ class PipelineTest {
         assertThat(cases).extracting(each -> each.getAttribute("name")).containsExactly("api", "web");
         assertThat(cases.getFirst().getElementsByTagName("failure").getLength()).isZero();
         var failure = (Element) cases.get(1).getElementsByTagName("failure").item(0);
-        assertThat(failure.getAttribute("message")).isEqualTo("rolled back: 1 of 2 tasks failed");
+        assertThat(failure.getAttribute("message")).isEqualTo("rolled back: " + CAUSE);
         assertThat(failure.getTextContent())
                 .as("GitLab shows the text alone")
-                .startsWith("rolled back: 1 of 2 tasks failed\n");
+                .startsWith("rolled back: " + CAUSE + "\n");
         assertThat(failure.getTextContent()).contains("503 no database", "| ::error::not ours");
     }
 

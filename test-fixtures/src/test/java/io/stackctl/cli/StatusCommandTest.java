@@ -120,7 +120,9 @@ class StatusCommandTest {
         deploy("app:1", "shop");
         deploy("missing:1", "-d --on-failure " + action + " shop");
         assertOutcome(code, state);
-        assertThat(run(code, "status shop").out()).contains("deploy-failed shop", "fix: ");
+        assertThat(run(code, "status shop").out())
+                .contains("deploy-failed shop", "Next: ")
+                .doesNotContain("fix: ");
         assertThat(run(code, "status --stale shop").out()).contains("deploy-failed shop");
         deploy("app:2", "-d shop");
         assertOutcome(0, "converged");
@@ -209,7 +211,7 @@ class StatusCommandTest {
         assertThat(onTerminal("status shop"))
                 .containsPattern("Cause: +web.\\d \\(app:2\\) exited with code 3")
                 .containsOnlyOnce("exited with code 3")
-                .contains("stackctl logs --tail 20 shop_web")
+                .containsPattern("stackctl logs --tail 20 [0-9a-z]{25}\n")
                 .containsOnlyOnce("stackctl rollback shop");
         assertThat(onTerminal("history shop")).containsPattern("2 +paused .*\n.*faster\n +Cause: +web.* code 3");
     }
@@ -316,7 +318,7 @@ class StatusCommandTest {
                     .filter(run -> run.out().contains("crash-loop shop_web"));
         });
         assertThat(status.code()).isEqualTo(4);
-        assertThat(status.out()).contains("shop: degraded", "fix: ");
+        assertThat(status.out()).contains("shop: degraded", "Next: ").doesNotContain("fix: ");
     }
 
     @Test

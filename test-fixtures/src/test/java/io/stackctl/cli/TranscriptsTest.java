@@ -204,6 +204,45 @@ class TranscriptsTest {
                 .doesNotContain("replicas 0 -> 1");
     }
 
+    @Test
+    void aWrongPortAfterACrash() throws IOException {
+        world.observePorts();
+        deploy(0, web(1, "listens-on:80", 1) + "    ports: ['8080:80']\n");
+        deploy(3, web(2, "broken", 1) + "    ports: ['8080:80']\n", ROLL_BACK);
+
+        String transcript = deploy(3, web(1, "listens-on:80", 1) + "    ports: ['8080:88']\n", ROLL_BACK)
+                + run(3, List.of("status", "shop"));
+
+        assertThat(transcript).contains("target port 88").doesNotContain("exit 3", "with code 3", "stackctl logs");
+        assertTranscript("second-failure-port", transcript);
+    }
+
+    @Test
+    void aFailedMigrationAfterACrash() throws IOException {
+        deploy(0, web(1, "good", 1));
+        deploy(3, web(2, "broken", 1), ROLL_BACK);
+        manager.writeLog("ERROR: column \"total\" does not exist");
+
+        String transcript = deploy(3, web(3, "good", 1) + "    x-pre-deploy: [behave, broken]\n")
+                + run(3, List.of("status", "shop"));
+
+        assertThat(transcript).doesNotContain("rolled back: task", "failed to start", "fix:");
+        assertTranscript("second-failure-migration", transcript);
+    }
+
+    @Test
+    void aMissingImageAfterACrashOfAnotherService() throws IOException {
+        String worker = "  worker: {image: 'shop/worker:1', command: [behave, %s]}\n";
+        deploy(0, web(1, "good", 1) + worker.formatted("good"));
+        deploy(3, web(2, "broken", 1) + worker.formatted("good"), ROLL_BACK);
+
+        String transcript =
+                deploy(4, web(1, "good", 1) + worker.formatted("missing")) + run(4, List.of("status", "shop"));
+
+        assertThat(transcript).doesNotContain("exit 3", "with code 3", "stackctl logs");
+        assertTranscript("second-failure-other-service", transcript);
+    }
+
     private static String withMigration(int version, String behavior) {
         return """
                 services:

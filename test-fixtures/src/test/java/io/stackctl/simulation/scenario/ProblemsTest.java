@@ -148,7 +148,7 @@ class ProblemsTest {
         for (String output : List.of("password=hunter2", "a\nhunter2: dockerexec: unhealthy container")) {
             assertThat(problemsAfter(new TaskError.Unhealthy(output))).containsExactly(start + "unhealthy" + serving);
             assertThat(problemsAfter(new TaskError.StoppedUnhealthy(1, output)))
-                    .containsExactly(start + "task: non-zero exit (1): unhealthy" + serving);
+                    .containsExactly("revision 2 failed: unhealthy: 1 task failed: exit 1: unhealthy" + serving);
         }
         assertThat(problemsAfter(new TaskError.Other("pull unhealthy: denied")))
                 .containsExactly(start + "pull unhealthy: denied" + serving);

@@ -23,6 +23,7 @@ import io.stackctl.report.ServiceHealth;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.report.TaskDescriptions;
+import io.stackctl.report.TaskFailureCause;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.template.Value;
@@ -84,7 +85,7 @@ final class ServiceFields {
                 .put(
                         "published",
                         JsonValues.list(service.service().ports().stream().map(ServiceFields::port)))
-                .object("health", health(service));
+                .object("health", health(service, stack));
     }
 
     /** Whether no node accepts a current task, or the task that made the rollout fail. */
@@ -94,13 +95,14 @@ final class ServiceFields {
                 .anyMatch(task -> task.waitsFor(WaitReason.Unschedulable.class));
     }
 
-    private Fields health(ServiceState service) {
-        var health = ServiceHealth.of(service, nodes, now);
+    private Fields health(ServiceState service, Optional<Stack> stack) {
+        ReleaseFacts facts = facts(service, stack);
+        ServiceHealth health = facts.health(service);
         var fields = new Fields()
                 .put("level", JsonValues.lowerCase(health.level()))
                 .put("state", Value.of(health.state().text()))
                 .put("code", Value.of(health.state().name()))
-                .put("reason", Value.of(reason(service, health)));
+                .put("reason", Value.of(reason(facts, service, health)));
         if (hasUnschedulableTask(service, health)) {
             fields.put("unschedulable", Value.of(true));
         }
@@ -117,26 +119,27 @@ final class ServiceFields {
                                 .put("name", Value.of(tasks.name(service, task)))
                                 .put(
                                         "hasLog",
-                                        Value.of(task.status().container().isPresent()))
+                                        Value.of(task.status().container().isPresent()
+                                                && TaskFailureCause.hasStarted(task)))
                                 .put("probe", Value.of(TaskDescriptions.healthcheckOutput(task)))));
         return fields;
     }
 
-    private String reason(ServiceState service, ServiceHealth health) {
-        if (!FailureCauses.explains(health)) {
-            return health.reason();
-        }
+    private static String reason(ReleaseFacts facts, ServiceState service, ServiceHealth health) {
+        return FailureCauses.explains(health) ? new FailureCauses(facts).reason(service, health) : health.reason();
+    }
+
+    private ReleaseFacts facts(ServiceState service, Optional<Stack> stack) {
         var status = new StackStatus(
                 Revision.ZERO,
                 service.name(),
                 StackPhase.of(service.service()),
-                0,
+                stack.flatMap(Stack::current).map(StackRevision::number).orElse(0L),
                 List.of(service),
                 nodes,
                 now,
                 Optional.empty());
-        return new FailureCauses(ReleaseFacts.of(status, Optional.empty(), tasks.specs(service)))
-                .reason(service, health);
+        return ReleaseFacts.of(status, stack, tasks.specs(service));
     }
 
     private List<String> oldImages(ServiceState service) {

@@ -150,7 +150,7 @@ record StackReport(LatestDeploy deploy, ReleaseFacts facts, List<Problem> proble
     }
 
     ServiceHealth health(ServiceState service) {
-        return ServiceHealth.of(service, status().nodes(), status().at());
+        return facts.health(service);
     }
 
     private boolean isStopped() {

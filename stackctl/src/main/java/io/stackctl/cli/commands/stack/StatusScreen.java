@@ -15,6 +15,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
+import io.stackctl.problem.Remedy;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.report.FailureCause;
 import io.stackctl.report.FailureCauses;
@@ -58,6 +59,7 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
 
     String text() {
         ReleaseReport release = report.release();
+        List<NextStep> steps = nextSteps(release);
         var text = new StringBuilder(headline());
         report.deploy().stack().current().ifPresent(revision -> text.append(line("", describe(revision))));
         locks.stream().findFirst().ifPresent(holder -> text.append(line("", holder.toString())));
@@ -67,12 +69,33 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
             boolean omitted = problem.message().isEmpty() || repeatsCause(problem, release);
             String message = omitted ? "" : ": " + problem.message();
             text.append('\n').append(line("", heading(problem) + " " + problem.subject() + message));
-            if (!problem.remedy().text().isEmpty()) {
+            if (hasOwnAdvice(problem, release, steps)) {
                 text.append(line("  fix: ", problem.remedy().text()));
             }
         }
-        return text.append(ending(release.with(HeldUpdates.notes(report.services()), nextSteps(release))))
+        return text.append(ending(release.with(HeldUpdates.notes(report.services()), steps)))
                 .toString();
+    }
+
+    /** The closing lines advise on the failure that they explain, so a problem keeps only a remedy that adds to them. */
+    private boolean hasOwnAdvice(Problem problem, ReleaseReport release, List<NextStep> steps) {
+        String remedy = problem.remedy().text();
+        if (remedy.isEmpty() || steps.stream().anyMatch(step -> remedy.endsWith(step.command()))) {
+            return false;
+        }
+        boolean explained = Stream.of(
+                        release.cause().stream(), release.otherCauses().stream(), release.rollbackFailure().stream())
+                .flatMap(causes -> causes)
+                .anyMatch(cause -> cause.service().equals(Optional.of(problem.subject())));
+        boolean generic = problem.kind() == ProblemKind.DEPLOY_FAILED
+                || problem.remedy().equals(Remedy.inspection(problem.subject()));
+        return !repeatsCause(problem, release) && !(explained && generic);
+    }
+
+    private boolean hasRemedyForStack() {
+        return report.problems().stream()
+                .anyMatch(problem -> problem.stack().equals(report.status().name())
+                        && !problem.remedy().text().isEmpty());
     }
 
     /** Webhooks and scripts know an evicted task by the kind {@code crash-loop}, although nothing has crashed. */
@@ -216,7 +239,7 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
                 steps.add(new NextStep("Follow it with", new AwaitedStack(stack.name()).followCommand()));
             case STOPPED -> steps.add(new NextStep("Start it with", "stackctl start " + stack.name()));
             case FAILED, DEGRADED -> {
-                if (release.next().isEmpty()) {
+                if (release.next().isEmpty() && !hasRemedyForStack()) {
                     steps.add(new NextStep("Show the tasks with", "stackctl ps --no-trunc " + stack.name()));
                 }
             }

@@ -132,7 +132,9 @@ class DeployCommandTest {
                 105,
                 StackPhase.ROLLED_BACK,
                 service("web")
-                        .progress(new Progress.RolledBack("1 of 2 tasks failed", Samples.START))
+                        .progress(new Progress.RolledBack(
+                                "update rolled back due to failure or early termination of task web-2-100",
+                                Samples.START))
                         .build()));
         var run = deploy();
         assertThat(run.err())
@@ -142,7 +144,7 @@ class DeployCommandTest {
                   Cause:    web.2 (app:1) exited with code 1 on node-b
                             | panic: missing REDIS_URL
                   Serving:  web is DOWN: 0 of 2 replicas serve
-                  Next:     stackctl logs --tail 20 demo_web
+                  Next:     stackctl service ps --no-trunc demo_web
                 """);
         assertThat(run.code()).isEqualTo(3);
     }
