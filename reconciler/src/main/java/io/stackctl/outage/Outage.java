@@ -76,6 +76,10 @@ public record Outage(
         return new Outage(service, kind, addresses, network, successor, Optional.of(other));
     }
 
+    Outage withoutRemedy() {
+        return new Outage(service, kind, addresses, network, successor, Optional.empty());
+    }
+
     public String message() {
         return fact()
                 + remedy.map(known -> "; " + known.advice + " avoids that").orElse("");

@@ -69,6 +69,17 @@ public final class Outages {
                 outages.stream().map(outage -> withRemedy(outage, remedies)).toList());
     }
 
+    /** Like {@link #of}, for a plan that can no longer be changed. It needs no further rehearsal. */
+    public static Downtime withoutAdvice(ClusterState before, ServingHistory history, Extent extent) {
+        var reader = new Outages(before, history.lastState(), history);
+        return new Downtime(
+                extent == Extent.COMPLETE,
+                reader.servers().stream()
+                        .flatMap(old -> reader.outagesOf(old, extent).stream())
+                        .map(Outage::withoutRemedy)
+                        .toList());
+    }
+
     private static Outage withRemedy(Outage outage, Map<String, Remedy> remedies) {
         Remedy remedy = remedies.get(outage.service());
         return outage.kind() == Kind.DOWN && remedy != null ? outage.avoidedBy(remedy) : outage;

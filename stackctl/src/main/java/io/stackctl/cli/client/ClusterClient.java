@@ -206,7 +206,7 @@ public final class ClusterClient implements AutoCloseable {
                 .findFirst();
     }
 
-    public Responses.DeployResult rollback(
+    public Responses.RollbackResult rollback(
             String stack, RollbackIntent intent, String author, String message, boolean allowPending, StackLock lock)
             throws ClusterException, InterruptedException {
         var request = RollbackStackRequest.newBuilder()
@@ -222,7 +222,7 @@ public final class ClusterClient implements AutoCloseable {
                 request.setSeenRevision(revision).setSeenUnfinished(unfinished);
             case RollbackIntent.Back _ -> {}
         }
-        var result = Calls.withRetries(() -> ResponseMessages.deployResult(control(Limits.CALL_TIMEOUT)
+        var result = Calls.withRetries(() -> ResponseMessages.rollbackResult(control(Limits.CALL_TIMEOUT)
                 .rollbackStack(request.setLockToken(lock.token()).build())));
         lock.markWritten();
         return result;

@@ -106,6 +106,12 @@ public final class ResponseMessages {
                 List.copyOf(losses));
     }
 
+    static Responses.RollbackResult rollbackResult(DeployReply reply) throws DecodeException {
+        return new Responses.RollbackResult(
+                deployResult(reply),
+                reply.hasRollbackPlan() ? Optional.of(preview(reply.getRollbackPlan())) : Optional.empty());
+    }
+
     static Responses.Preview preview(PlanMessage reply) throws DecodeException {
         return new Responses.Preview(
                 ResponseCodec.plan(reply),

@@ -45,6 +45,9 @@ public final class Responses {
         }
     }
 
+    /** A rollback that has begun. Managers up to version 1.4 send no {@code rehearsed} plan. */
+    public record RollbackResult(DeployResult started, Optional<Preview> rehearsed) {}
+
     /** The plan of a deploy. {@code warnings} and {@code uncheckedServices} are as in {@link DeployResult}. */
     public record Preview(
             StackPlan plan,

@@ -21,6 +21,12 @@ record AnnouncedDowntime(ObservedRollout rollout, Downtime downtime) {
     static AnnouncedDowntime of(ObservedRollout rollout) {
         var history = new ServingHistory(EditScenario.STACK);
         RehearsedPlan rehearsed = RehearsedPlan.of(rollout.before(), rollout.plan(), Rehearsal.WORK_LIMIT, history);
+        if (rollout.isRollback()) {
+            return new AnnouncedDowntime(
+                    rollout,
+                    Outages.withoutAdvice(
+                            rollout.before(), history, rehearsed.forecast().extent()));
+        }
         return new AnnouncedDowntime(
                 rollout,
                 Outages.of(

@@ -139,13 +139,12 @@ final class EditedCluster {
 
     private Optional<ObservedRollout> observe(
             Request<StackRequests.Deployed> request, boolean isRollback, ServiceSpec from, ServiceSpec to) {
-        // A rehearsal starts at the time of its state, which must not precede that of its plan.
-        ClusterState before = world.state.restoredAs(world.state.revision(), world.now);
         var log = new RequestLog(world, routes);
         Optional<StackRequests.Deployed> reply = handlers.query(request);
         if (reply.isEmpty()) {
             return Optional.empty();
         }
+        ClusterState before = reply.get().before().orElseThrow();
         var witness = new WholePlanHappens(before, reply.get().plan().orElseThrow());
         world.invariants.add(log);
         world.invariants.add(witness);

@@ -187,12 +187,13 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
                     message.getMessage(),
                     message.getAllowPending());
             var stacks = List.of(message.getName());
+            StackRequests.Deployed begun;
             try (var _ = lockForWrite(
                     message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "rollback")) {
-                StackRequests.Deployed begun = Replies.await(loop.submit(request));
+                begun = Replies.await(loop.submit(request));
                 locks.awaitsRollout(message.getLockToken());
-                return DeployReplies.reply(begun, message.getName(), publisher.state());
             }
+            return deploys.replyToRollback(begun, message.getName());
         });
     }
 

@@ -10,6 +10,7 @@ import io.stackctl.node.control.loop.QuarantineRetry;
 import io.stackctl.node.control.probe.BindCheck;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.registry.ImageDigests;
+import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.Planned;
@@ -67,6 +68,10 @@ final class DeployCalls {
                 .addAllWarnings(notes)
                 .addAllWarnings(writerWarnings)
                 .build();
+    }
+
+    DeployReply replyToRollback(StackRequests.Deployed begun, String stack) throws InterruptedException {
+        return DeployReplies.ofRollback(begun, stack, publisher.state(), rehearsals);
     }
 
     PlanMessage preview(DeployRequest message) throws StatusException, DecodeException, InterruptedException {

@@ -63,6 +63,20 @@ final class DeployReplies {
         return reply.build();
     }
 
+    /** The rollback is committed already, so its rehearsal runs beside it. */
+    static DeployReply ofRollback(
+            StackRequests.Deployed begun, String stack, ClusterState after, PlanRehearsals rehearsals)
+            throws InterruptedException {
+        DeployReply reply = reply(begun, stack, after);
+        if (!reply.getChanged() || begun.plan().isEmpty()) {
+            return reply;
+        }
+        return reply.toBuilder()
+                .setRollbackPlan(rehearsals.describeRollback(
+                        begun.before().orElseThrow(), begun.plan().get()))
+                .build();
+    }
+
     /** A retry has no plan. Without its revision, the client would take its own release for someone else's. */
     private static void addRevisionAt(DeployReply.Builder reply, Instant time, String stack, ClusterState state) {
         for (StackRevision revision :

@@ -31,12 +31,15 @@ final class PlanRehearsals {
 
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
+    /** The reply to a rollback waits for the rehearsal, and its user is in a hurry. */
+    private static final Duration MAX_WAIT_OF_ROLLBACK = Duration.ofMillis(500);
+
     private final Semaphore turns = new Semaphore(MAX_CONCURRENT, true);
     private final BiFunction<ClusterState, StackPlan, PlanMessage> rehearsal;
     private final Duration maxWait;
 
     PlanRehearsals() {
-        this(PlanRehearsals::rehearse, MAX_WAIT);
+        this((state, plan) -> rehearse(state, plan, true), MAX_WAIT);
     }
 
     PlanRehearsals(BiFunction<ClusterState, StackPlan, PlanMessage> rehearsal, Duration maxWait) {
@@ -46,15 +49,29 @@ final class PlanRehearsals {
 
     /** Returns the plan's message, with what its rehearsal shows or why there was none. */
     PlanMessage describe(ClusterState state, StackPlan plan) throws InterruptedException {
+        return describe(state, plan, rehearsal, maxWait);
+    }
+
+    /** Describes a rollback that has begun from {@code before}. It is too late for advice, so none is rehearsed. */
+    PlanMessage describeRollback(ClusterState before, StackPlan plan) throws InterruptedException {
+        return describe(before, plan, (state, begun) -> rehearse(state, begun, false), MAX_WAIT_OF_ROLLBACK);
+    }
+
+    private PlanMessage describe(
+            ClusterState state,
+            StackPlan plan,
+            BiFunction<ClusterState, StackPlan, PlanMessage> chosen,
+            Duration patience)
+            throws InterruptedException {
         // An empty plan can still list tasks that a running rollout will replace.
         if (plan.isEmpty() && plan.steps().stream().allMatch(PlanStep.Keep.class::isInstance)) {
             return withDowntime(PlanCodec.toMessage(plan), Downtime.NONE);
         }
-        if (!turns.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
+        if (!turns.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
             return toMessage(RehearsedPlan.estimated(state, plan, Forecast.Extent.BUSY));
         }
         try {
-            return Bug.attempt(() -> rehearsal.apply(state, plan), bug -> {
+            return Bug.attempt(() -> chosen.apply(state, plan), bug -> {
                 LOG.error("internal error while rehearsing a plan of {}: {}", plan.stack(), bug.cause(), bug.trace());
                 return toMessage(RehearsedPlan.estimated(state, plan, Forecast.Extent.FAILED));
             });
@@ -65,13 +82,16 @@ final class PlanRehearsals {
 
     @SuppressWarnings(
             "ThreadPriorityCheck") // Virtual threads are not preempted, and agent sessions share the carriers.
-    private static PlanMessage rehearse(ClusterState state, StackPlan plan) {
+    private static PlanMessage rehearse(ClusterState state, StackPlan plan, boolean advises) {
         Consumer<ClusterState> yielding = _ -> Thread.yield();
         var history = new ServingHistory(plan.stack());
         RehearsedPlan rehearsed = RehearsedPlan.of(state, plan, Rehearsal.WORK_LIMIT, history.andThen(yielding));
+        Forecast.Extent extent = rehearsed.forecast().extent();
         return withDowntime(
                 toMessage(rehearsed),
-                Outages.of(state, plan, history, rehearsed.forecast().extent(), yielding));
+                advises
+                        ? Outages.of(state, plan, history, extent, yielding)
+                        : Outages.withoutAdvice(state, history, extent));
     }
 
     /** A message without downtime reads as unchecked. */

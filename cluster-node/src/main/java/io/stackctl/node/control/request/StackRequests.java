@@ -32,10 +32,18 @@ import java.util.SortedMap;
 public final class StackRequests {
     private StackRequests() {}
 
-    /** The result of a deploy. The plan is empty for a retry of a completed request. */
-    public record Deployed(Revision revision, Optional<StackPlan> plan, Optional<Instant> firstAppliedAt) {
+    /**
+     * The result of a deploy. The plan is empty for a retry of a completed request.
+     *
+     * @param before the state that the plan was computed from, at the time of the plan
+     */
+    public record Deployed(
+            Revision revision,
+            Optional<StackPlan> plan,
+            Optional<ClusterState> before,
+            Optional<Instant> firstAppliedAt) {
         static Deployed ofRetry(Answered result) {
-            return new Deployed(result.revision(), Optional.empty(), Optional.of(result.at()));
+            return new Deployed(result.revision(), Optional.empty(), Optional.empty(), Optional.of(result.at()));
         }
     }
 
@@ -71,7 +79,10 @@ public final class StackRequests {
             }
             var planContext = new PlanContext(context.now(), context.ids(), author, message, gitRevision, origin);
             return planned(
-                    StackPlanner.deploy(state, effectiveStack(state), options, contents, planContext), state, logins);
+                    StackPlanner.deploy(state, effectiveStack(state), options, contents, planContext),
+                    state,
+                    context.now(),
+                    logins);
         }
 
         /** Returns the exact plan that the deploy would apply to that state. */
@@ -106,6 +117,7 @@ public final class StackRequests {
     private static Request.Planned<Deployed> planned(
             io.stackctl.plan.Planned planned,
             ClusterState before,
+            Instant now,
             SortedMap<String, SortedMap<String, SealedLogin>> logins) {
         return switch (planned) {
             case io.stackctl.plan.Planned.Refused(var reasons) ->
@@ -113,7 +125,11 @@ public final class StackRequests {
             case io.stackctl.plan.Planned.Accepted(var plan) ->
                 new Request.Planned.Accepted<>(
                         LoginChanges.addTo(before, plan.changes(), logins),
-                        revision -> new Deployed(revision, Optional.of(plan), Optional.empty()));
+                        revision -> new Deployed(
+                                revision,
+                                Optional.of(plan),
+                                Optional.of(before.restoredAs(before.revision(), now)),
+                                Optional.empty()));
         };
     }
 
@@ -133,6 +149,7 @@ public final class StackRequests {
             return planned(
                     StackRollback.forIntent(state, stack, intent, allowPending, planContext),
                     state,
+                    context.now(),
                     Immutable.emptyMap());
         }
 

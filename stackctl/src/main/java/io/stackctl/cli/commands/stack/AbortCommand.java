@@ -63,7 +63,7 @@ public final class AbortCommand implements Callable<Integer> {
         }
     }
 
-    private Responses.DeployResult abort(ClusterClient client, StackLock lock)
+    private Responses.RollbackResult abort(ClusterClient client, StackLock lock)
             throws CommandException, ClusterException, InterruptedException {
         Stack found = client.stack(stack).orElseThrow(() -> CommandException.error("nothing found in stack: " + stack));
         String message = "aborted revision " + unfinishedRevision(found).number();

@@ -17,6 +17,10 @@ import java.util.stream.Collectors;
 
 /** Words what a plan does to tasks: the headline of a changed service, the placement and the totals. */
 final class ForecastText {
+    private static final String NONE_REPLACED = "no task replaced";
+    private static final String UNCHECKED =
+            "! not checked: the order, nodes, pending tasks and downtime of this rollout, because ";
+
     private final StackPlan plan;
     private final Optional<Forecast> forecast;
     private final Map<String, TaskChanges> changesByService = new HashMap<>();
@@ -31,7 +35,9 @@ final class ForecastText {
     String headline(PlanStep.Change step) {
         Optional<TaskChanges> known = changes(step);
         if (known.isEmpty() || step.effect() instanceof Effect.Scaled) {
-            return PlanPrinter.effect(step.effect());
+            return step.effect() instanceof Effect.TasksReplaced effect && effect.tasks() == 0
+                    ? NONE_REPLACED
+                    : PlanPrinter.effect(step.effect());
         }
         TaskChanges tasks = known.get();
         var parts = new ArrayList<String>();
@@ -42,7 +48,7 @@ final class ForecastText {
             return parts.isEmpty() ? PlanPrinter.effect(step.effect()) : String.join(", ", parts);
         }
         if (tasks.replaced() == 0) {
-            return parts.isEmpty() ? "no task replaced" : String.join(", ", parts);
+            return parts.isEmpty() ? NONE_REPLACED : String.join(", ", parts);
         }
         String counts = String.join(", ", parts);
         if (tasks.replaced() > 1 && effect.parallelism() >= tasks.replaced()) {
@@ -102,7 +108,14 @@ final class ForecastText {
     /** The tasks that find no node, and what the plan is not certain of. */
     List<String> warnings() {
         var lines = new ArrayList<>(problems());
-        caveat().ifPresent(lines::add);
+        caveat("the manager is older than version 1.4", "; try again").ifPresent(lines::add);
+        return lines;
+    }
+
+    /** These never advise another try, because repeating a rollback undoes it. */
+    List<String> warningsOfRollback() {
+        var lines = new ArrayList<>(problems());
+        caveat("the manager is too old to rehearse a rollback", "").ifPresent(lines::add);
         return lines;
     }
 
@@ -146,19 +159,18 @@ final class ForecastText {
         return forecast.filter(known -> known.extent() == extent).isPresent();
     }
 
-    private Optional<String> caveat() {
-        String unchecked = "! not checked: the order, nodes, pending tasks and downtime of this rollout, because ";
+    private Optional<String> caveat(String reasonWithoutForecast, String adviceIfBusy) {
         if (forecast.isEmpty()) {
             return plan.summary().restartedTasks() == 0
                     ? Optional.empty()
-                    : Optional.of(unchecked + "the manager is older than version 1.4");
+                    : Optional.of(UNCHECKED + reasonWithoutForecast);
         }
         return switch (forecast.get().extent()) {
             case COMPLETE -> Optional.empty();
             case STALLED -> Optional.of("! the rollout would not finish, even if every new task works");
-            case TOO_LARGE -> Optional.of(unchecked + "it is too long to rehearse");
-            case BUSY -> Optional.of(unchecked + "the manager is busy with other plans; try again");
-            case FAILED -> Optional.of(unchecked + "of a bug in stackctl; the manager's log has the stack trace");
+            case TOO_LARGE -> Optional.of(UNCHECKED + "it is too long to rehearse");
+            case BUSY -> Optional.of(UNCHECKED + "the manager is busy with other plans" + adviceIfBusy);
+            case FAILED -> Optional.of(UNCHECKED + "of a bug in stackctl; the manager's log has the stack trace");
         };
     }
 

@@ -7,18 +7,15 @@ import io.stackctl.outage.Downtime;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
-import io.stackctl.plan.PlacementPreview;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.Subject;
 import io.stackctl.report.Expectation;
-import io.stackctl.spec.Immutable;
 import io.stackctl.template.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,20 +77,17 @@ public final class PlanPrinter {
     }
 
     /** Hides free text, because the progress of a rollback often ends up in a pipeline's log. */
-    static List<String> rollbackSteps(String stack, List<PlanStep> steps) {
-        var plan = new StackPlan(stack, "", 0, 0, steps, List.of(), PlacementPreview.NOTHING, List.of());
-        var printer = new PlanPrinter(
-                new Preview(plan, List.of(), List.of(), Immutable.emptyMap(), Optional.empty(), Downtime.UNKNOWN),
-                List.of(),
-                false,
-                Map.of());
-        for (PlanStep step : steps) {
+    static List<String> rollback(Preview preview) {
+        var printer = new PlanPrinter(preview, List.of(), false, Map.of());
+        for (PlanStep step : preview.plan().steps()) {
             if (step instanceof PlanStep.Remove) {
                 printer.addObject("-", step.subject(), "not in the restored revision");
             } else {
                 printer.addStep(step);
             }
         }
+        printer.lines.addAll(printer.forecast.warningsOfRollback());
+        printer.addDowntime();
         return printer.lines;
     }
 

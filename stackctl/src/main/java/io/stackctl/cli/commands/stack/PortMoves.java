@@ -53,7 +53,7 @@ final class PortMoves {
         return List.copyOf(lines);
     }
 
-    /** Returns the field without the ports that move; empty if it has no other change. */
+    /** Returns the field without the ports that move or stay; empty if it has no other change. */
     Optional<FieldChange> remainder(FieldChange field) {
         var target = Target.of(field);
         if (target.isEmpty()) {
@@ -61,7 +61,23 @@ final class PortMoves {
         }
         var before = without(departures, target.get(), field.before());
         var after = without(arrivals, target.get(), field.after());
-        return before.equals(after) ? Optional.empty() : Optional.of(FieldLines.withValues(field, before, after));
+        if (before.equals(after)) {
+            return Optional.empty();
+        }
+        var removed = difference(before, after);
+        var added = difference(after, before);
+        boolean onlyReordered = removed.isEmpty() && added.isEmpty();
+        return Optional.of(
+                onlyReordered
+                        ? FieldLines.withValues(field, before, after)
+                        : FieldLines.withValues(field, removed, added));
+    }
+
+    /** Several ports have the same text if the cluster chooses their numbers, so each one cancels only one other. */
+    private static Optional<String> difference(Optional<String> text, Optional<String> other) {
+        var rest = new ArrayList<>(ports(text));
+        ports(other).forEach(rest::remove);
+        return rest.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", rest));
     }
 
     private void addNewTarget(Target target, FieldChange field) {

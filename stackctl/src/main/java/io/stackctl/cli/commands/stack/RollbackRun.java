@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /** The steps that {@code rollback} and {@code abort} share. {@code command} is the name of one of them. */
 record RollbackRun(CommandContext context, WaitOptions options, LockOption lockOption, String stack, String command) {
     interface Request {
-        Responses.DeployResult send(StackLock lock) throws CommandException, ClusterException, InterruptedException;
+        Responses.RollbackResult send(StackLock lock) throws CommandException, ClusterException, InterruptedException;
     }
 
     ExitCode run(ClusterClient client, Request request)
@@ -25,8 +25,9 @@ record RollbackRun(CommandContext context, WaitOptions options, LockOption lockO
         Consumer<String> show =
                 text -> printer.showMessage(text, context.clock().instant());
         try (var lock = lockOption.acquire(context, client, List.of(stack), command, show)) {
-            Responses.DeployResult started = request.send(lock);
-            RollbackText.lines(client, stack, started).forEach(show);
+            Responses.RollbackResult result = request.send(lock);
+            Responses.DeployResult started = result.started();
+            RollbackText.lines(client, stack, result).forEach(show);
             DataLossText.print(started.dataLoss(), context, options, printer);
             if (options.detach) {
                 return ExitCode.SUCCESS;

@@ -5,6 +5,10 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.outage.Downtime;
+import io.stackctl.plan.PlacementPreview;
+import io.stackctl.plan.StackPlan;
+import io.stackctl.spec.Immutable;
 import io.stackctl.wire.LockHolder;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -15,12 +19,13 @@ import java.util.Optional;
 final class RollbackText {
     private RollbackText() {}
 
-    static List<String> lines(ClusterClient client, String stack, Responses.DeployResult started)
+    static List<String> lines(ClusterClient client, String stack, Responses.RollbackResult result)
             throws InterruptedException {
+        Responses.DeployResult started = result.started();
         List<String> lines = new ArrayList<>(started.warnings());
         try {
             if (started.changed()) {
-                client.stack(stack).ifPresent(found -> lines.addAll(describe(found, started)));
+                client.stack(stack).ifPresent(found -> lines.addAll(describe(found, result)));
             }
             client.lockQueue(stack).stream().skip(1).map(RollbackText::queued).forEach(lines::add);
         } catch (ClusterException unreachable) {
@@ -35,8 +40,8 @@ final class RollbackText {
                 + claim.since().truncatedTo(ChronoUnit.SECONDS) + "; it runs afterward unless you cancel it";
     }
 
-    private static List<String> describe(Stack stack, Responses.DeployResult started) {
-        long created = started.stackRevision();
+    private static List<String> describe(Stack stack, Responses.RollbackResult result) {
+        long created = result.started().stackRevision();
         Optional<Long> restored = stack.revisions().stream()
                 .filter(revision -> revision.number() == created)
                 .findFirst()
@@ -47,7 +52,8 @@ final class RollbackText {
         List<String> lines = new ArrayList<>();
         lines.add("leaving revision " + (created - 1) + " and restoring revision " + restored.get() + " as revision "
                 + created + "; data in volumes stays as it is");
-        lines.addAll(PlanPrinter.rollbackSteps(stack.name(), started.steps()));
+        lines.addAll(
+                PlanPrinter.rollback(result.rehearsed().orElseGet(() -> unrehearsed(stack.name(), result.started()))));
         for (StackRevision undone : stack.revisions()) {
             if (undone.number() > restored.get() && undone.restores().isEmpty()) {
                 DeployBackups.backupOf(undone)
@@ -58,5 +64,12 @@ final class RollbackText {
             }
         }
         return lines;
+    }
+
+    /** An older manager sends only the planner's steps. */
+    private static Responses.Preview unrehearsed(String stack, Responses.DeployResult started) {
+        var plan = new StackPlan(stack, "", 0, 0, started.steps(), List.of(), PlacementPreview.NOTHING, List.of());
+        return new Responses.Preview(
+                plan, List.of(), List.of(), Immutable.emptyMap(), Optional.empty(), Downtime.UNKNOWN);
     }
 }

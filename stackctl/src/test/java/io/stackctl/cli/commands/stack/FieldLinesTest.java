@@ -33,6 +33,15 @@ class FieldLinesTest {
     }
 
     @Test
+    void thePortsThatStayAreNotRepeated() {
+        assertThat(lines(field("ports 8080/tcp", "8080", "8080, 8081"))).containsExactly("ports 8080/tcp  + 8081");
+        assertThat(lines(field("ports 8080/tcp", "80, x-park 5s, 81", "80, x-park 5s")))
+                .containsExactly("ports 8080/tcp  - 81");
+        assertThat(lines(field("ports 8080/tcp", "80, 81", "80, 82"))).containsExactly("ports 8080/tcp  81 -> 82");
+        assertThat(lines(field("ports 8080/tcp", "80, 81", "81, 80"))).hasSize(1);
+    }
+
+    @Test
     void aWholeRangeMovesAtTheLimitOfPorts() {
         var fields = new ArrayList<FieldChange>();
         var expected = new ArrayList<String>();

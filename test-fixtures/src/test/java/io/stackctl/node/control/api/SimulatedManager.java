@@ -118,7 +118,8 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
                 message.getAllowPending());
         var begun = handlers.query(request).orElseThrow(() -> new AssertionError(handlers.refusal()));
         world.settle(STEP);
-        respond(observer, DeployReplies.reply(begun, message.getName(), world.state));
+        Replies.respond(
+                observer, () -> DeployReplies.ofRollback(begun, message.getName(), world.state, new PlanRehearsals()));
     }
 
     @Override
