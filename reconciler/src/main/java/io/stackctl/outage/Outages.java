@@ -9,6 +9,7 @@ import io.stackctl.outage.Outage.Remedy;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.rehearsal.Forecast.Extent;
 import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.storage.WrittenStorage;
@@ -100,6 +101,30 @@ public final class Outages {
     }
 
     private List<Outage> outagesOf(ServiceVersion old, Extent extent) {
+        List<Outage> outages = interruptionsOf(old, extent);
+        // A worker costs no request while it restarts, but it must come back.
+        return isWorker(old)
+                ? outages.stream()
+                        .filter(outage -> outage.kind() == Kind.STAYS_DOWN)
+                        .toList()
+                : outages;
+    }
+
+    /** Whether nothing can connect to the service. Agents do not see Unix sockets, which a mount can share. */
+    private boolean isWorker(ServiceVersion old) {
+        return old.ports().isEmpty()
+                && !mayShareSocket(old.spec())
+                && servingTasks(before, old)
+                        .allMatch(task -> task.status().activity().ports().none());
+    }
+
+    private static boolean mayShareSocket(ServiceSpec spec) {
+        return spec.container().mounts().stream()
+                .anyMatch(mount ->
+                        !mount.readOnly() && (mount instanceof MountSpec.Volume || mount instanceof MountSpec.Bind));
+    }
+
+    private List<Outage> interruptionsOf(ServiceVersion old, Extent extent) {
         Optional<Service> kept = after.services().get(old.id()).filter(service -> !service.removing());
         if (kept.isEmpty()) {
             return successorOf(old).map(next -> ofRename(old, next)).orElse(List.of());

@@ -311,6 +311,34 @@ class RevisionCommandsTest {
     }
 
     @Test
+    void aRollbackThatWasNotRehearsedSaysSoAndNeverAdvisesAnotherTry() {
+        cluster.revisions.add(revision(43, Optional.of(41L), StackRevision.Result.ROLLING));
+        plan(newImage("demo_web", 2), newImage("demo_report", 0));
+        cluster.deployed = cluster.deployed.toBuilder()
+                .addAllSteps(cluster.plan.getStepsList())
+                .build();
+
+        assertThat(CommandRun.of(cluster, "rollback", "--detach", "demo").err())
+                .contains("2 tasks replaced, stop-first", "no task replaced", "too old to rehearse a rollback")
+                .doesNotContain("0 tasks");
+
+        forecast(Forecast.Extent.BUSY, false);
+        cluster.deployed =
+                cluster.deployed.toBuilder().setRollbackPlan(cluster.plan).build();
+
+        assertThat(CommandRun.of(cluster, "rollback", "--detach", "demo").err())
+                .contains("the manager is busy with other plans")
+                .doesNotContain("try again");
+    }
+
+    private static PlanStep newImage(String service, int tasks) {
+        return new PlanStep.Change(
+                subject(ObjectKind.SERVICE, service),
+                List.of(changed("image", "web:2", "web:1")),
+                new Effect.TasksReplaced(tasks, Rollout.Order.STOP_FIRST, 1, false));
+    }
+
+    @Test
     void aRollbackThatWasRequestedIsASuccessWhenEverythingIsBack() {
         cluster.states.add(status(
                 101,

@@ -165,6 +165,28 @@ class TranscriptsTest {
     }
 
     @Test
+    void aRollbackAnnouncesItsScalingAndItsDowntime() throws IOException {
+        String others = """
+                  db:
+                    image: shop/db:%d
+                    command: [behave, good]
+                    volumes: [data:/data]
+                  spare:
+                    image: shop/web:%1$d
+                    deploy: {replicas: 0}
+                volumes: {data: {}}
+                """;
+        deploy(0, web(1, "good", 4) + others.formatted(1));
+        deploy(0, web(2, "good", 2) + others.formatted(2));
+
+        assertThat(run(0, List.of("rollback", "shop")))
+                .containsPattern("service web +2 tasks added, 2 replaced, stop-first, 1 at a time")
+                .containsPattern("service spare +no task replaced")
+                .contains("! downtime: db is down until its new task is ready\n")
+                .doesNotContain("web is down", "0 tasks", "not checked");
+    }
+
+    @Test
     void theStatusOfAPausedUpdate() throws IOException {
         deploy(0, web(1, "good", 3));
         deploy(4, web(2, "broken", 3));

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  *     unpublished ones in the ephemeral range
  * @param udp the UDP ports on which it listens, except for unpublished ones in the ephemeral range
  * @param bindings the addresses, other than loopback, of the ports that do not listen on all of its IPv4 addresses
+ * @param none whether it was seen to have no listener at all; empty lists alone may mean that nobody could look
  */
 public record ListeningPorts(
         List<Integer> open,
@@ -23,7 +24,10 @@ public record ListeningPorts(
         List<Integer> unreachable,
         List<Integer> incidental,
         List<Integer> udp,
-        List<Binding> bindings) {
+        List<Binding> bindings,
+        boolean none) {
+    public static final ListeningPorts NONE =
+            new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), true);
     public static final ListeningPorts UNKNOWN = new ListeningPorts(List.of(), List.of());
 
     /** From here on, Linux assigns ports to programs that ask for any port. They may differ between tasks. */
@@ -63,6 +67,16 @@ public record ListeningPorts(
     }
 
     public ListeningPorts(
+            List<Integer> open,
+            List<Integer> closed,
+            List<Integer> unreachable,
+            List<Integer> incidental,
+            List<Integer> udp,
+            List<Binding> bindings) {
+        this(open, closed, unreachable, incidental, udp, bindings, false);
+    }
+
+    public ListeningPorts(
             List<Integer> open, List<Integer> closed, List<Integer> unreachable, List<Integer> incidental) {
         this(open, closed, unreachable, incidental, List.of(), List.of());
     }
@@ -75,8 +89,9 @@ public record ListeningPorts(
         return port >= FIRST_EPHEMERAL_PORT;
     }
 
+    /** Whether any port is known, open or not. */
     public boolean isKnown() {
-        return !equals(UNKNOWN);
+        return !equals(UNKNOWN) && !equals(NONE);
     }
 
     /** Whether the task has a published port, or listens on one that its program has certainly chosen. */

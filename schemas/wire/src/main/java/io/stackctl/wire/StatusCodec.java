@@ -32,6 +32,7 @@ public final class StatusCodec {
                 .addAllClosedPorts(status.activity().ports().closed())
                 .addAllUnreachablePorts(status.activity().ports().unreachable())
                 .addAllIncidentalPorts(status.activity().ports().incidental())
+                .setNoListeners(status.activity().ports().none())
                 .addAllUdpPorts(status.activity().ports().udp())
                 .setPassedCheck(status.activity().passedCheck())
                 .setActivity(ACTIVITY.toMessage(status.activity().kind()));
@@ -123,9 +124,10 @@ public final class StatusCodec {
                 message.getUdpPortsList(),
                 message.getListenerBindingsList().stream()
                         .map(binding -> new ListeningPorts.Binding(binding.getPort(), binding.getAddress()))
-                        .toList());
+                        .toList(),
+                message.getNoListeners());
         // Most stored tasks share this instance.
-        return ports.isKnown() ? ports : ListeningPorts.UNKNOWN;
+        return ports.equals(ListeningPorts.UNKNOWN) ? ListeningPorts.UNKNOWN : ports;
     }
 
     private static List<TaskWarning> warnings(StatusMessage message) throws DecodeException {

@@ -6,6 +6,10 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.outage.Downtime;
 import io.stackctl.outage.Outage;
@@ -86,6 +90,39 @@ class OutagesTest {
         assertThat(deploy(web().image("web:2").build())).isEmpty();
         assertThat(deploy(service("other").image("other:1").build())).isEmpty();
         assertThat(newImage(service("job").mode(new Mode.ReplicatedJob(1, 1)))).isEmpty();
+    }
+
+    @Test
+    void onlyAServiceThatIsSeenToHaveNoListenerMayRestartUnannounced() {
+        SpecBuilder named = web().on("shop_back");
+        var database = new ListeningPorts(List.of(5432), List.of());
+
+        assertThat(newImageAfterReport(named.build(), ListeningPorts.NONE)).isEmpty();
+        assertThat(newImageAfterReport(named.build(), database)).containsExactly(Outage.Kind.DOWN);
+        assertThat(newImageAfterReport(named.build(), ListeningPorts.UNKNOWN)).containsExactly(Outage.Kind.DOWN);
+        assertThat(newImageAfterReport(withVolume(named.build()), ListeningPorts.NONE))
+                .containsExactly(Outage.Kind.DOWN);
+        assertThat(newImageAfterReport(named.published(80, Optional.of(8080)).build(), ListeningPorts.NONE))
+                .containsExactly(Outage.Kind.DOWN);
+    }
+
+    private List<Outage.Kind> newImageAfterReport(ServiceSpec service, ListeningPorts ports) {
+        state = oneNode();
+        deploy(service);
+        for (Service deployed : state.services()) {
+            for (Task task : state.tasks().of(deployed.id())) {
+                Status status = task.status();
+                state = state.with(new Change.PutTask(task.reporting(status.withPhase(
+                        status.phase(), status.at(), status.activity().with(ports)))));
+            }
+        }
+        return rehearse(
+                        Rehearsal.WORK_LIMIT,
+                        service.withContainer(service.container().withImage("web:2")))
+                .outages()
+                .stream()
+                .map(Outage::kind)
+                .toList();
     }
 
     @Test

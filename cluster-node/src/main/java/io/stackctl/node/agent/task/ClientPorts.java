@@ -43,6 +43,10 @@ record ClientPorts(Set<Integer> reachable, Set<Integer> unreachable, Set<Integer
         return new ClientPorts(reachable, unreachable, open.udp(), bindings);
     }
 
+    boolean isEmpty() {
+        return reachable.isEmpty() && unreachable.isEmpty() && udp.isEmpty();
+    }
+
     private static boolean coversAll(List<Binding> bound, List<String> addresses) {
         return !addresses.isEmpty()
                 && bound.stream().map(Binding::address).toList().containsAll(addresses);

@@ -38,7 +38,7 @@ public final class ListeningPortCheck {
 
     private static final Duration BLIND_CHECK_INTERVAL = Duration.ofMillis(100);
 
-    /** A task without published ports may never listen, so it is checked less often, and only for this time. */
+    /** A task without published ports may never listen, so it is checked less often, and rarely after this time. */
     private static final Duration DISCOVERY_TIME = Duration.ofMinutes(2);
 
     private static final Duration MIN_DISCOVERY_INTERVAL = Duration.ofMillis(250);
@@ -129,7 +129,9 @@ public final class ListeningPortCheck {
         // If the ports were visible before and are not now, the process has exited. The engine will report that.
         var found = ClientPorts.of(task, open.orElse(OpenPorts.NONE));
         history.record(ports, found.reachable(), uptime, task.spec().pace().progressDeadline());
-        Result result = judge(task, ports, found, uptime.minus(start));
+        boolean hasNoListener = ports.isEmpty() && open.isPresent() && found.isEmpty();
+        ListeningPorts observed = hasNoListener ? ListeningPorts.NONE : observe(task, ports, found);
+        Result result = judge(task, ports, observed, uptime.minus(start));
         finished = result.recheckDelay().isEmpty();
         return result;
     }
@@ -143,8 +145,7 @@ public final class ListeningPortCheck {
         return new Result(false, false, Optional.empty(), Optional.of(BLIND_CHECK_INTERVAL), ListeningPorts.UNKNOWN);
     }
 
-    private Result judge(TaskAssignment task, Set<Integer> ports, ClientPorts open, Duration waited) {
-        ListeningPorts observed = observe(task, ports, open);
+    private Result judge(TaskAssignment task, Set<Integer> ports, ListeningPorts observed, Duration waited) {
         if (observed.closed().isEmpty()) {
             return Result.passed(searchInterval(task, observed, waited), observed);
         }
@@ -253,7 +254,11 @@ public final class ListeningPortCheck {
                     observed.reachable().isEmpty() && !observed.unreachable().isEmpty();
             boolean mayBeHeld = (isCutOff || joinsNetwork(task))
                     && waited.compareTo(task.spec().pace().progressDeadline()) < 0;
-            return mayBeHeld ? Optional.of(pollInterval(waited)) : Optional.empty();
+            if (mayBeHeld) {
+                return Optional.of(pollInterval(waited));
+            }
+            // A plan announces no downtime for a task without listeners, so that observation must not go stale.
+            return observed.isKnown() ? Optional.empty() : Optional.of(AgentLimits.MAX_LISTEN_POLL_INTERVAL);
         }
         return Optional.of(
                 observed.hasFixedPort()

@@ -203,6 +203,32 @@ class ListeningPortCheckTest {
     }
 
     @Test
+    void aTaskWithoutListenersIsReportedAsSuchUntilItOpensOneHoweverLate() {
+        bench.openPorts = NOTHING;
+        bench.follow(nodeState(1).network("back", "10.0.0.0/24").with(task("t1").on("back", "10.0.0.2")));
+        bench.await("t1", Phase.RUNNING);
+        awaitPorts(ListeningPorts.NONE);
+
+        var check = new ListeningPortCheck();
+        var task = task("t2").on("back", "10.0.0.3").build();
+        var tunnel = Optional.of(new OpenPorts(Set.of(), Set.of(), Set.of(51_820)));
+        Duration late = Duration.ofHours(1);
+        assertThat(check.check(task, Set.of(), Optional::empty, Duration.ZERO)
+                        .ports()
+                        .none())
+                .isFalse();
+        assertThat(check.check(task, Set.of(), () -> tunnel, Duration.ZERO)
+                        .ports()
+                        .none())
+                .isFalse();
+        assertThat(check.check(task, Set.of(), () -> NOTHING, late).recheckDelay())
+                .contains(Duration.ofMinutes(1));
+        var listening = check.check(task, Set.of(), () -> WEB, late);
+        assertThat(listening.ports().open()).containsExactly(80);
+        assertThat(listening.recheckDelay()).isEmpty();
+    }
+
+    @Test
     void aUdpPortIsReportedUnlessItIsEphemeralLikeThatOfAResolver() {
         bench.follow(nodeState(1).network("back", "10.0.0.0/24").with(task("t1").on("back", "10.0.0.2")));
         bench.await("t1", Phase.RUNNING);
