@@ -10,6 +10,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.report.WaitAdvice.Topic;
 import io.stackctl.rollout.PortReadiness;
 import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.ReplacementBudget;
@@ -30,18 +31,88 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Explains what the rollouts and moves of a stack wait for, and until when. {@code revision} is the current one, if it is known. */
 public record RolloutWaits(StackStatus status, Optional<StackRevision> revision) {
+    /** The waits, each with the settings that shorten it if it has been long. */
     public List<String> lines() {
-        return status.services().stream()
-                .filter(service ->
-                        !service.service().removing() && !service.service().stopped())
-                .flatMap(service -> Stream.concat(rolloutWait(service).stream(), heldDrain(service).stream())
+        return lines(service ->
+                advice(service).map(advice -> "; " + advice.text()).findFirst().orElse(""));
+    }
+
+    /** For a command that gives the {@link #advice} separately. */
+    public List<String> linesWithoutAdvice() {
+        return lines(_ -> "");
+    }
+
+    private List<String> lines(Function<ServiceState, String> suffix) {
+        return activeServices()
+                .flatMap(service -> Stream.concat(
+                                rolloutWait(service).map(text -> text + suffix.apply(service)).stream(),
+                                heldDrain(service).stream())
                         .map(text -> service.name() + ": " + text))
                 .toList();
+    }
+
+    private Stream<ServiceState> activeServices() {
+        return status.services().stream()
+                .filter(service ->
+                        !service.service().removing() && !service.service().stopped());
+    }
+
+    /** The settings behind the current waits that have already cost time. */
+    public List<WaitAdvice> advice() {
+        return activeServices().flatMap(this::advice).toList();
+    }
+
+    private Stream<WaitAdvice> advice(ServiceState service) {
+        Stream<WaitAdvice> ofStarts = new SlowStarts(status, service).advice();
+        return service.service().progress() instanceof Progress.Rolling rolling
+                ? Stream.concat(ofStarts, adviceOnRunningTasks(service, rolling).stream())
+                : ofStarts;
+    }
+
+    private Optional<WaitAdvice> adviceOnRunningTasks(ServiceState service, Progress.Rolling rolling) {
+        List<Task> occupants = service.tasks().stream()
+                .filter(task -> task.alive() && task.occupiesSlot())
+                .toList();
+        List<Task> updated = occupants.stream()
+                .filter(task -> task.version().equals(service.service().version())
+                        && task.creationOrder().compareTo(rolling.startPosition()) >= 0)
+                .toList();
+        if (updated.isEmpty() || !updated.stream().allMatch(task -> hasRunFor(task, TaskWaits.MIN_REPORTED_WAIT))) {
+            return Optional.empty();
+        }
+        String name = service.shortName();
+        if (updated.stream().anyMatch(task -> portWait(service, task).isPresent())) {
+            return Optional.of("a healthcheck ends the wait for a port that is not published")
+                    .filter(_ -> !TaskDescriptions.hasHealthcheck(service))
+                    .map(text -> new WaitAdvice(name, Topic.LOST_PORT, text));
+        }
+        Rollout policy = policy(service, rolling);
+        String key = rolling.direction() == Progress.Direction.FORWARD ? "update_config" : "rollback_config";
+        if (delayEnd(service, rolling).isPresent()) {
+            String text = "the rollout pauses for " + BriefDuration.of(policy.delay()) + " between replicas; " + key
+                    + ".delay sets that time";
+            return Optional.of(new WaitAdvice(name, Topic.DELAY, text));
+        }
+        if (updated.size() == occupants.size()
+                && !updated.stream().allMatch(task -> hasRunFor(task, policy.monitor()))) {
+            String text = "new tasks are watched for " + BriefDuration.of(policy.monitor()) + "; " + key
+                    + ".monitor sets that time";
+            return Optional.of(new WaitAdvice(name, Topic.MONITOR, text));
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasRunFor(Task task, Duration time) {
+        return task.status()
+                .runningSince()
+                .filter(since -> !status.at().isBefore(since.plus(time)))
+                .isPresent();
     }
 
     /** Whether a rollout may not start its next task yet, for a reason that has a time limit of its own. */
@@ -170,10 +241,12 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         if (portWait.isPresent()) {
             return portWait.get();
         }
-        String reason = TaskDescriptions.progressReason(task, service, status.nodes(), status.at());
-        boolean awaitsHealth = task.status().activity().isProcessStarted()
-                && !PortReadiness.isHeld(task)
-                && TaskDescriptions.hasHealthcheck(service);
+        boolean awaitsHealth = TaskWaits.awaitsHealthCheck(task) && TaskDescriptions.hasHealthcheck(service);
+        String reason = awaitsHealth
+                ? HealthCheckOutput.describe(task)
+                        .or(() -> task.status().error().map(TaskDescriptions::oneLine))
+                        .orElse("")
+                : TaskDescriptions.progressReason(task, service, status.nodes(), status.at());
         String state = label(task)
                 + (awaitsHealth
                         ? " has not passed its health check yet"

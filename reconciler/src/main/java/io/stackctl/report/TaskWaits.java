@@ -4,6 +4,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
+import io.stackctl.rollout.PortReadiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Optional;
 /** Explains why a task that has neither an error nor a scheduling problem is still not running. */
 public final class TaskWaits {
     /** Shorter waits are not reported, because they are normal when a task starts. */
-    private static final Duration MIN_REPORTED_WAIT = Duration.ofSeconds(10);
+    static final Duration MIN_REPORTED_WAIT = Duration.ofSeconds(10);
 
     private TaskWaits() {}
 
@@ -29,7 +30,9 @@ public final class TaskWaits {
         if (!isOnItsWay(task, now) || now.isBefore(task.createdAt().plus(MIN_REPORTED_WAIT))) {
             return Optional.empty();
         }
-        return knownReason(task, serviceTasks, now).or(() -> presumedReason(task, now));
+        return knownReason(task, serviceTasks, now)
+                .or(() -> Optional.of("its node has not reported what it waits for")
+                        .filter(_ -> isUnexplained(task, now)));
     }
 
     private static boolean isOnItsWay(Task task, Instant now) {
@@ -51,6 +54,12 @@ public final class TaskWaits {
         if (task.status().activity().isWaiting()) {
             return Optional.of(task.status().message());
         }
+        if (awaitsHealthCheck(task)) {
+            return Optional.of("its container runs, but is not ready yet");
+        }
+        if (PortReadiness.isHeld(task)) {
+            return Optional.of("its container runs, but is not listening on its ports yet");
+        }
         if (awaitsPermission(task)) {
             return serviceTasks.stream()
                     .filter(other -> other.slot().equals(task.slot()) && other.alive() && !other.occupiesSlot())
@@ -62,15 +71,14 @@ public final class TaskWaits {
         return Optional.empty();
     }
 
-    private static Optional<String> presumedReason(Task task, Instant now) {
-        if (awaitsPermission(task) || now.isBefore(task.status().at().plus(MIN_REPORTED_WAIT))) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                switch (task.phase()) {
-                    case PREPARING -> "waiting for the engine to create its container";
-                    case STARTING -> "waiting for its container to start and become healthy";
-                    default -> "waiting for its node to respond";
-                });
+    /** Whether the container runs, and its agent has not reported it as ready or as waiting for a port. */
+    static boolean awaitsHealthCheck(Task task) {
+        return task.phase() == Phase.STARTING
+                && task.status().activity().isProcessStarted()
+                && !PortReadiness.isHeld(task);
+    }
+
+    private static boolean isUnexplained(Task task, Instant now) {
+        return !awaitsPermission(task) && !now.isBefore(task.status().at().plus(MIN_REPORTED_WAIT));
     }
 }

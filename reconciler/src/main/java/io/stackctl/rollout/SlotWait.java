@@ -17,8 +17,8 @@ import java.util.List;
 
 /**
  * Why a slot must wait before its next task starts. The gate ({@code ReplacementGate}), the deadline ({@code StartWaits})
- * and the report ({@code RolloutWaits}) switch over the cases without a default, so that none can overlook a new one.
- * A wait is derived from the tasks, and is never stored.
+ * and the report ({@code RolloutWaits}, {@code SlowStarts}) switch over the cases without a default, so that none can
+ * overlook a new one. A wait is derived from the tasks, and is never stored.
  */
 public sealed interface SlotWait {
 

@@ -113,6 +113,9 @@ public final class Samples {
         private Progress progress = Progress.SETTLED;
         private String image = "app:1";
         private boolean checked;
+        private Optional<Healthcheck> customCheck = Optional.empty();
+        private Duration delay = Duration.ZERO;
+        private Duration monitor = Duration.ofSeconds(5);
         private boolean removing;
         private boolean stopped;
         private Optional<Integer> canary = Optional.empty();
@@ -148,6 +151,17 @@ public final class Samples {
 
         public ServiceBuilder checked() {
             checked = true;
+            return this;
+        }
+
+        public ServiceBuilder checked(Healthcheck check) {
+            customCheck = Optional.of(check);
+            return checked();
+        }
+
+        public ServiceBuilder paced(Duration otherDelay, Duration otherMonitor) {
+            delay = otherDelay;
+            monitor = otherMonitor;
             return this;
         }
 
@@ -228,14 +242,14 @@ public final class Samples {
                     mounts,
                     List.of(),
                     List.of(),
-                    checked ? Optional.of(check) : Optional.empty(),
+                    checked ? Optional.of(customCheck.orElse(check)) : Optional.empty(),
                     Optional.empty(),
                     Duration.ofSeconds(10),
                     Privileges.NORMAL,
                     NodeAccess.NONE,
                     Optional.empty());
             var order = lease.isPresent() ? Rollout.Order.STOP_FIRST : Rollout.Order.START_FIRST;
-            var rollout = new Rollout(1, Duration.ZERO, Duration.ofSeconds(5), 0, Rollout.OnFailure.PAUSE, order);
+            var rollout = new Rollout(1, delay, monitor, 0, Rollout.OnFailure.PAUSE, order);
             return new ServiceSpec(
                     "demo_" + name,
                     new TreeMap<>(),
@@ -278,6 +292,7 @@ public final class Samples {
         private long born = 100;
         private long version = 1;
         private String id = "";
+        private Optional<TaskId> after = Optional.empty();
 
         private TaskBuilder(Slot slot, Phase phase) {
             this.slot = slot;
@@ -347,6 +362,16 @@ public final class Samples {
             return this;
         }
 
+        public TaskBuilder after(String predecessor) {
+            after = Optional.of(new TaskId(predecessor));
+            return this;
+        }
+
+        public TaskBuilder exited(int code) {
+            exitCode = Optional.of(code);
+            return this;
+        }
+
         public TaskBuilder at(Instant other) {
             at = other;
             return this;
@@ -371,7 +396,7 @@ public final class Samples {
                     serving,
                     new Birth(new Revision(born), 0),
                     START,
-                    Optional.empty(),
+                    after,
                     notBefore,
                     attempts,
                     List.of(),

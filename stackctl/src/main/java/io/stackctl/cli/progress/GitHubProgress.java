@@ -2,6 +2,7 @@ package io.stackctl.cli.progress;
 
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.ci.WorkflowCommands;
+import io.stackctl.report.WaitAdvice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -65,6 +66,12 @@ final class GitHubProgress implements ProgressPrinter {
         commands.group(title + ": " + failure.text());
         commands.verbatim(log);
         commands.endGroup();
+    }
+
+    @Override
+    public void showAdvice(WaitAdvice advice, Instant now) {
+        closeGroup();
+        printer.showAdvice(advice, now);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.stackctl.cli.progress;
 
 import io.stackctl.cli.output.LiveArea;
+import io.stackctl.report.WaitAdvice;
 import io.stackctl.template.TerminalText;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -57,6 +58,13 @@ final class LiveProgress implements ProgressPrinter {
         area.clear();
         err.println(failure.subject(subject) + "  " + failure.text());
         log.forEach(err::println);
+        draw(Optional.empty());
+    }
+
+    @Override
+    public void showAdvice(WaitAdvice advice, Instant now) {
+        area.clear();
+        err.println(advice.service() + "  note: " + advice.text());
         draw(Optional.empty());
     }
 

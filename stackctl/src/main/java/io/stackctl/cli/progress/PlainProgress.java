@@ -1,6 +1,7 @@
 package io.stackctl.cli.progress;
 
 import io.stackctl.cli.output.Durations;
+import io.stackctl.report.WaitAdvice;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,6 +79,11 @@ final class PlainProgress implements ProgressPrinter {
     public void showFailure(ProgressEvent failure, List<String> log, Instant now) {
         print(failure.service(), List.of(failure.text()), now);
         print(failure.service(), log, now);
+    }
+
+    @Override
+    public void showAdvice(WaitAdvice advice, Instant now) {
+        print(advice.service(), List.of("note: " + advice.text()), now);
     }
 
     @Override

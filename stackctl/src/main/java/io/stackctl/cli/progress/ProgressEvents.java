@@ -16,6 +16,7 @@ import io.stackctl.report.StackStatus;
 import io.stackctl.report.TaskDescriptions;
 import io.stackctl.view.StackPhase;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -133,17 +134,25 @@ public final class ProgressEvents {
         } else if (isServing(task) && !earlier.map(ProgressEvents::isServing).orElse(false)) {
             String from = earlier.map(previous -> TaskDescriptions.state(previous, service) + " -> ")
                     .orElse("");
-            String to = TaskDescriptions.servingLabel(service)
-                    + elapsedSuffix(task)
-                    + TaskDescriptions.problem(task)
-                            .map(problem -> ", but " + problem)
-                            .orElse("");
+            String state = TaskDescriptions.servingLabel(service);
+            String problem =
+                    TaskDescriptions.problem(task).map(text -> ", but " + text).orElse("");
             String label = label(task, after.nodes()) + "  ";
             // Which step of a start the previous status happened to show means nothing to a reader.
-            collected.add(
-                    ProgressEvent.of(name, label + from + to, label + (from.isEmpty() ? "" : "starting -> ") + to));
+            collected.add(ProgressEvent.of(
+                    name,
+                    label + from + state + elapsedSuffix(task, task.createdAt()) + problem,
+                    label
+                            + (from.isEmpty() ? "" : "starting -> ")
+                            + state
+                            + elapsedSuffix(task, ownStart(service, task))
+                            + problem));
         } else if (task.phase() == Phase.COMPLETE && earlier.map(Task::alive).orElse(true)) {
-            collected.add(ProgressEvent.of(name, label(task, after.nodes()) + "  completed" + elapsedSuffix(task)));
+            String text = label(task, after.nodes()) + "  completed";
+            collected.add(ProgressEvent.of(
+                    name,
+                    text + elapsedSuffix(task, task.createdAt()),
+                    text + elapsedSuffix(task, ownStart(service, task))));
         } else if (task.stopFailure().isPresent()
                 && !earlier.flatMap(Task::stopFailure).equals(task.stopFailure())) {
             collected.add(ProgressEvent.of(
@@ -209,12 +218,22 @@ public final class ProgressEvents {
         return task.alive() && task.serving() instanceof Serving.In;
     }
 
-    private static String elapsedSuffix(Task task) {
+    /** The time that a task has waited for its predecessor to end is not part of its own start. */
+    private static Instant ownStart(ServiceState service, Task task) {
+        return service.tasks().stream()
+                .filter(old -> !old.alive() && task.after().equals(Optional.of(old.id())))
+                .map(old -> old.status().at())
+                .filter(task.createdAt()::isBefore)
+                .findFirst()
+                .orElse(task.createdAt());
+    }
+
+    private static String elapsedSuffix(Task task, Instant start) {
         var end = task.phase() == Phase.COMPLETE
                 ? Optional.of(task.status().at())
                 : task.status().runningSince();
-        return end.filter(then -> then.isAfter(task.createdAt()))
-                .map(then -> " (" + Durations.brief(Duration.between(task.createdAt(), then)) + ")")
+        return end.filter(then -> then.isAfter(start))
+                .map(then -> " (" + Durations.brief(Duration.between(start, then)) + ")")
                 .orElse("");
     }
 

@@ -1,5 +1,6 @@
 package io.stackctl.cli.progress;
 
+import io.stackctl.report.WaitAdvice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +20,9 @@ public sealed interface ProgressPrinter
 
     /** Shows an informational message about the whole stack. */
     void showMessage(String text, Instant now);
+
+    /** Shows what would shorten a wait. Output for scripts gets no line. */
+    default void showAdvice(WaitAdvice advice, Instant now) {}
 
     /** Replaces a live view, which the result has made obsolete. Output for logs and scripts gets no line. */
     default void replaceView(String result) {}

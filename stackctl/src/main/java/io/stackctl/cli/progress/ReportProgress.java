@@ -2,6 +2,7 @@ package io.stackctl.cli.progress;
 
 import io.stackctl.cli.ci.JUnitReport;
 import io.stackctl.cli.progress.ServiceView.Mark;
+import io.stackctl.report.WaitAdvice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +53,11 @@ final class ReportProgress implements ProgressPrinter {
         lines.add(failure.text());
         lines.addAll(log);
         printer.showFailure(failure, log, now);
+    }
+
+    @Override
+    public void showAdvice(WaitAdvice advice, Instant now) {
+        printer.showAdvice(advice, now);
     }
 
     @Override

@@ -75,6 +75,8 @@ public final class DeployWait {
     /** The specs that the services have had during the wait. A rollback may delete them. */
     private final SortedMap<SpecKey, ServiceSpec> specs = new TreeMap<>();
 
+    private final WaitAdvisor advisor = new WaitAdvisor(this::findSpec);
+
     private Optional<StackStatus> last = Optional.empty();
 
     public DeployWait(
@@ -205,6 +207,8 @@ public final class DeployWait {
     }
 
     private Optional<ExitCode> conclude(StackStatus status) throws InterruptedException {
+        advisor.newAdvice(status)
+                .forEach(advice -> printer.showAdvice(advice, context.clock().instant()));
         startDeferred = new RolloutWaits(status, Optional.empty()).defersStart();
         return switch (Verdict.of(status, expected)) {
             case Verdict.InProgress _ -> Optional.empty();
@@ -255,7 +259,7 @@ public final class DeployWait {
         }
         StackStatus status = last.get().after(sinceLastStatus.elapsed());
         Optional<Stack> history = awaited.history(client);
-        var lines = new ArrayList<>(new RolloutWaits(status, history.flatMap(Stack::current)).lines());
+        var lines = new ArrayList<>(new RolloutWaits(status, history.flatMap(Stack::current)).linesWithoutAdvice());
         lines.addAll(HeldUpdates.notes(status.services()));
         return lines;
     }
@@ -267,6 +271,13 @@ public final class DeployWait {
         // Scripts take the cause from this line, so it repeats the block's first line.
         printReport(headline, withCause(headline, report), report);
         return Optional.of(code);
+    }
+
+    private Optional<ServiceSpec> findSpec(SpecKey key) throws InterruptedException {
+        if (!specs.containsKey(key)) {
+            specs.putAll(awaited.taskSpecs(client));
+        }
+        return Optional.ofNullable(specs.get(key));
     }
 
     private ReleaseFacts facts(StackStatus status) throws InterruptedException {

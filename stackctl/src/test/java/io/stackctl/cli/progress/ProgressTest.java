@@ -111,7 +111,7 @@ class ProgressTest {
                         " ⠹ old    1/2 removing                    1 task left",
                         " · redis  unchanged",
                         " ⠹ web    1/2 starting (1 of 2 updated)   " + IMAGES
-                                + "   task 2 on node-b: starting (waiting for its container to start and become healthy)");
+                                + "   task 2 on node-b: starting (its node has not reported what it waits for)");
     }
 
     @Test
@@ -226,7 +226,7 @@ class ProgressTest {
                 .containsExactly(
                         "12:00:00 demo           revision 42 -> 43   timeout 10m",
                         "12:00:30 demo           still waiting: api 0/3, task 1: pending (no suitable node (2 nodes: no"
-                                + " memory)); old 1/2, 1 task left; web 1/2 (1 of 2 updated), task 2 on node-b: starting (waiting for its container to start and become healthy)"
+                                + " memory)); old 1/2, 1 task left; web 1/2 (1 of 2 updated), task 2 on node-b: starting (its node has not reported what it waits for)"
                                 + " (30s since last change)",
                         "12:00:31 demo/init      task 1 node-b  completed (10s)",
                         "12:00:31 demo/web       task 2 node-b  starting -> healthy (7.1s)",

@@ -24,11 +24,11 @@ class TaskWaitsTest {
     }
 
     @Test
-    void aLongWaitShowsTheAgentsMessageOrWhatThePhaseWaitsFor() {
+    void aLongWaitShowsTheAgentsMessageOrThatThereIsNone() {
         assertThat(reason(2, Phase.PREPARING, "pulling image app:1")).isEmpty();
         assertThat(reason(20, Phase.PREPARING, "pulling image app:1")).isEqualTo("pulling image app:1");
-        assertThat(reason(20, Phase.PREPARING, "preparing")).contains("to create its container");
-        assertThat(reason(20, Phase.STARTING, "starting")).contains("become healthy");
+        assertThat(reason(20, Phase.PREPARING, "preparing")).contains("has not reported what it waits for");
+        assertThat(reason(20, Phase.STARTING, "starting")).isEqualTo("its container runs, but is not ready yet");
         assertThat(reason(20, Phase.ASSIGNED, "assigned")).contains("its node");
         assertThat(reason(20, Phase.RUNNING, "started")).isEmpty();
     }

@@ -24,6 +24,7 @@ import io.stackctl.report.ReleaseFacts;
 import io.stackctl.report.ReleaseReport;
 import io.stackctl.report.RolloutWaits;
 import io.stackctl.report.StackStatus;
+import io.stackctl.report.WaitAdvice;
 import io.stackctl.spec.Rollout;
 import io.stackctl.view.StackPhase;
 import java.io.ByteArrayOutputStream;
@@ -106,6 +107,38 @@ class UpdateProgressTest {
                         "12:00:00 demo/web       task 2 node-b  health check fails: /bin/sh: curl: not found",
                         "12:00:00 demo/web       task 2 node-b  starting -> healthy (7.1s)",
                         "12:00:00 demo/web       2 of 2 updated");
+    }
+
+    @Test
+    void theWaitForAnOldTaskIsNotShownAsTheNewTasksStart() {
+        StackStatus replaced = rolling(web(Progress.Direction.FORWARD)
+                .task(task(2, Phase.SHUTDOWN)
+                        .desired(Desired.SHUTDOWN)
+                        .born(50)
+                        .id("old")
+                        .at(START.plusSeconds(5)))
+                .task(serving(2).version(2).after("old")));
+
+        assertThat(ProgressEvents.between(Optional.of(FAILING_CHECK), replaced, UPDATE))
+                .filteredOn(event -> event.text().startsWith("task 2"))
+                .singleElement()
+                .satisfies(event -> {
+                    assertThat(event.plainText()).endsWith("healthy (2.1s)");
+                    assertThat(event.text()).endsWith("healthy (7.1s)");
+                });
+    }
+
+    @Test
+    void adviceIsShownToPeopleButNotToScripts() {
+        var advice = new WaitAdvice("web", WaitAdvice.Topic.DRAIN, "shorten x-drain");
+
+        plain.showAdvice(advice, START);
+        new LiveProgress(err, "demo", false, () -> 80).showAdvice(advice, START);
+        new JsonProgress(err, "demo").showAdvice(advice, START);
+        new QuietProgress(err, "demo").showAdvice(advice, START);
+
+        assertThat(printed())
+                .containsExactly("12:00:00 demo/web       note: shorten x-drain", "web  note: shorten x-drain");
     }
 
     @Test
