@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -105,6 +107,72 @@ class PipelineTest {
         long opened =
                 lines.stream().filter(line -> line.startsWith("::group::")).count();
         assertThat(lines.stream().filter("::endgroup::"::equals).count()).isEqualTo(opened);
+    }
+
+    private void crashes(List<String> log) {
+        for (String line : log) {
+            cluster.lines.add(FakeCluster.line("web-2-100", true, line + "\n").toBuilder()
+                    .setNanos(Samples.START.plusMillis(cluster.lines.size()).toEpochMilli() * 1_000_000)
+                    .build());
+        }
+        var crashed = task(2, Phase.FAILED)
+                .desired(Desired.SHUTDOWN)
+                .failed("task: non-zero exit (1)", 1, Duration.ofSeconds(1));
+        cluster.states.add(status(
+                101,
+                StackPhase.ROLLING,
+                service("web").task(serving(1)).task(crashed).build()));
+        cluster.states.add(status(
+                105,
+                StackPhase.ROLLED_BACK,
+                service("web")
+                        .task(serving(1))
+                        .progress(new Progress.RolledBack("1 of 2 tasks failed", Samples.START))
+                        .build()));
+    }
+
+    private static List<String> withTrace(String error) {
+        var log = new ArrayList<>(List.of(error));
+        log.addAll(Collections.nCopies(1_024, "    at load (/srv/loader.js:1:1)"));
+        log.addAll(List.of("}", "", "Runtime v20"));
+        return log;
+    }
+
+    @Test
+    void theErrorAboveALongTraceIsShownWithTheFailureAndInTheLastLines() {
+        crashes(withTrace("Error: the module orders is missing"));
+        var run = CommandRun.of(cluster, "deploy", "-c", file.toString(), "demo");
+        assertThat(run.err()).contains("""
+                            | Error: the module orders is missing
+                            | at load (/srv/loader.js:1:1)
+                            | [...] Runtime v20
+                  Serving:\
+                """);
+        assertThat(run.err().lines().filter(line -> line.contains("demo/web") && line.contains("  | ")))
+                .hasSize(10)
+                .anyMatch(line -> line.endsWith("| Error: the module orders is missing"));
+        assertThat(cluster.logsRequested).hasSize(1);
+    }
+
+    @Test
+    void aQuotedErrorIsShortenedAndCannotControlTheTerminal() {
+        crashes(withTrace("Error: \u001b[2J\u001b]0;title\u0007\rback " + "x".repeat(500_000)));
+        var run = CommandRun.of(cluster, "deploy", "-c", file.toString(), "demo");
+        assertThat(run.err())
+                .contains("back xxx", "xxx...\n")
+                .doesNotContainPattern("[\\p{Cc}&&[^\\n\\t]]")
+                .hasSizeLessThan(12_000);
+    }
+
+    @Test
+    void aQuotedErrorEntersNeitherAnAnnotationNorTheLineThatScriptsRead() {
+        crashes(withTrace("Error: cannot connect to postgres://shop:hunter2@db"));
+        var run = CommandRun.inWorkflow(cluster, "deploy", "-c", file.toString(), "demo");
+        assertThat(run.err()).contains("::error title=demo::deploy of demo failed");
+        assertThat(run.out()).doesNotContain("hunter2");
+        assertThat(run.err().lines().filter(line -> line.contains("hunter2")))
+                .hasSize(2)
+                .allMatch(line -> line.matches(" +\\| Error: .*"));
     }
 
     private static int indexOf(List<String> lines, String start) {

@@ -15,7 +15,7 @@ public sealed interface ProgressPrinter
     /** Called at least once per {@link #interval} while no new state arrives. */
     void tick(Instant now, Optional<Duration> timeLeft);
 
-    /** Shows a task failure followed by the tail of the task's log. Every output mode shows it. */
+    /** Shows a task failure followed by an excerpt of the task's log. Every output mode shows it. */
     void showFailure(ProgressEvent failure, List<String> log, Instant now);
 
     /** Shows an informational message about the whole stack. */

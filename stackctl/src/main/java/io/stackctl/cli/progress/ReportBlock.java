@@ -1,5 +1,6 @@
 package io.stackctl.cli.progress;
 
+import io.stackctl.cli.output.LogExcerpt;
 import io.stackctl.report.FailureCause;
 import io.stackctl.report.NextStep;
 import io.stackctl.report.ReleaseReport;
@@ -13,7 +14,9 @@ public final class ReportBlock {
     /** The column in which the text of every line starts. */
     public static final int TEXT_COLUMN = 12;
 
-    private static final int QUOTED_LINES = 3;
+    /** The number of lines of a container's output below the cause. */
+    public static final int QUOTED_LINES = 3;
+
     private static final int MAX_ENTRIES = 5;
 
     /** Services with all their replicas are listed only up to this line, so that the block stays short. */
@@ -21,7 +24,7 @@ public final class ReportBlock {
 
     private ReportBlock() {}
 
-    /** {@code log} is the end of the failed task's log. A failing health check's output takes its place. */
+    /** {@code log} is an excerpt of the failed task's log. A failing health check's output takes its place. */
     public static List<String> lines(ReleaseReport report, List<String> log) {
         return render(
                 report,
@@ -58,12 +61,8 @@ public final class ReportBlock {
     }
 
     private static List<String> quoted(List<String> output) {
-        List<String> lines = output.stream()
+        return LogExcerpt.of(output, QUOTED_LINES).stream()
                 .map(TaskDescriptions::oneLine)
-                .filter(line -> !line.isEmpty())
-                .toList();
-        return lines.stream()
-                .skip(Math.max(0, lines.size() - QUOTED_LINES))
                 .map("| "::concat)
                 .toList();
     }

@@ -31,9 +31,9 @@ final class Limits {
     static final int MAX_LOG_LINE_LENGTH = 8_000;
 
     /** The number of log lines that are shown with a failure. */
-    static final long EXCERPT_LINES = 8;
+    static final int EXCERPT_LINES = 8;
 
-    /** The longest wait for each log line that is shown with a failure. */
+    /** The longest wait for the log that is shown with a failure. */
     static final Duration EXCERPT_TIMEOUT = Duration.ofSeconds(10);
 
     /** The number of ended tasks that a service's page lists. */

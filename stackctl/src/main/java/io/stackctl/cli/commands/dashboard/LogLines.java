@@ -33,7 +33,7 @@ final class LogLines {
                 .value();
     }
 
-    static String text(LoggedLine line) {
+    private static String text(LoggedLine line) {
         var text = new String(line.text().toArray(), StandardCharsets.UTF_8).stripTrailing();
         return text.length() > Limits.MAX_LOG_LINE_LENGTH ? text.substring(0, Limits.MAX_LOG_LINE_LENGTH) + "…" : text;
     }

@@ -1,9 +1,11 @@
 package io.stackctl.cli.commands.dashboard;
 
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.LogEnd;
 import io.stackctl.cli.client.LogFeed;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.output.LogExcerpt;
 import io.stackctl.inspect.Fields;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
@@ -21,23 +23,12 @@ final class LogStream {
         this.client = client;
     }
 
-    /** Returns the last lines of a task's log. */
+    /** Returns the lines of a task's log that say why it failed. */
     Value excerpt(String task) throws ClusterException, InterruptedException {
-        var request = new Requests.Logs(
-                "", List.of(task), false, Optional.empty(), Optional.empty(), Optional.of(Limits.EXCERPT_LINES));
-        var lines = new ArrayList<String>();
         var warnings = new ArrayList<String>();
-        try (var feed = client.logs(request, warnings::add)) {
-            while (lines.size() < Limits.EXCERPT_LINES) {
-                var line = feed.next(Limits.EXCERPT_TIMEOUT);
-                if (line.isEmpty()) {
-                    break;
-                }
-                lines.add(LogLines.text(line.get()));
-            }
-        }
+        List<String> log = new LogEnd(client, Limits.EXCERPT_TIMEOUT).read(task, warnings::add);
         return new Fields()
-                .put("lines", Value.of(lines))
+                .put("lines", Value.of(LogExcerpt.of(log, Limits.EXCERPT_LINES)))
                 .put("warnings", Value.of(warnings))
                 .value();
     }

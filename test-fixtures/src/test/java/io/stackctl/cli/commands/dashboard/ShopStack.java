@@ -55,6 +55,9 @@ final class ShopStack {
         var engine = dashboard.cluster().engine();
         engine.write(task, "loading configuration", false);
         engine.write(task, "fatal: PAYMENT_URL is not set", true);
+        for (int frame = 1; frame <= 12; frame++) {
+            engine.write(task, "    at load (/srv/loader.js:" + frame + ":1)", true);
+        }
         engine.exit(task, 1);
     }
 

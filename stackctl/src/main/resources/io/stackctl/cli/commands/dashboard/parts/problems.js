@@ -68,7 +68,7 @@ function LastUpdate({ service }) {
 
 function Excerpt({ id }) {
   const { data, error } = useQuery('excerpt', { of: id });
-  if (data?.lines.length) return h('pre.excerpt', { tabIndex: 0, 'aria-label': 'Last log lines' }, withoutColors(data.lines.join('\n')));
+  if (data?.lines.length) return h('pre.excerpt', { tabIndex: 0, 'aria-label': 'Log excerpt' }, withoutColors(data.lines.join('\n')));
   const failure = error ?? data?.warnings[0];
   if (failure) return h('p.faint', `The task's log is not available: ${failure}`);
   return h('p.faint', data ? 'The task wrote no log.' : 'Loading the log…');
