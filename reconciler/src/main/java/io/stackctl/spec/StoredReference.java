@@ -68,6 +68,11 @@ public final class StoredReference {
         return parse(image).map(StoredReference::engineName).orElse(image);
     }
 
+    /** Returns the reference for people, who did not write the prefix. It must not be used to find the image. */
+    public static String withoutPrefix(String image) {
+        return image.startsWith(PREFIX) ? image.substring(PREFIX.length()) : image;
+    }
+
     /** Whether this is the name under which a node loaded a stored image into its engine. */
     public static boolean isEngineName(String name) {
         return name.startsWith(PREFIX) && name.matches(".*:[0-9a-f]{64}");

@@ -176,8 +176,9 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         if (!ServiceInFile.filesApplyTo(context, files, service)) {
             return;
         }
-        String deployed =
-                service.spec().container().image().replaceFirst("@.*", "").replace(StoredReference.PREFIX, "");
+        String deployed = StoredReference.withoutPrefix(
+                        service.spec().container().image())
+                .replaceFirst("@.*", "");
         new ImageComparison(context, client, service)
                 .difference(files)
                 .ifPresent(difference -> context.printNotice("WARNING: this runs the deployed image of "

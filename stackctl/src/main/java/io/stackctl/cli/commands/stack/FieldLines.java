@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.stack;
 
 import io.stackctl.plan.FieldChange;
+import io.stackctl.spec.StoredReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,11 +33,14 @@ final class FieldLines {
         return lines.edits;
     }
 
+    /** Also gives a stored image the name that the user wrote. */
     static FieldChange withShortDigests(FieldChange field) {
         if (!IMAGE_PATH.matcher(field.path()).matches() && !field.path().equals(FreeTextFields.IMAGE_LABEL)) {
             return field;
         }
-        var shortened = mapped(field, text -> DIGEST.matcher(text).replaceAll("$1"));
+        var shortened = mapped(
+                field,
+                text -> DIGEST.matcher(StoredReference.withoutPrefix(text)).replaceAll("$1"));
         return shortened.before().equals(shortened.after()) ? field : shortened;
     }
 

@@ -26,6 +26,7 @@ import io.stackctl.report.ReleaseReport;
 import io.stackctl.report.ServiceHealth;
 import io.stackctl.report.ServiceState;
 import io.stackctl.rollout.ServiceVerdict;
+import io.stackctl.spec.StoredReference;
 import io.stackctl.template.TerminalText;
 import io.stackctl.template.Value;
 import io.stackctl.view.StackPhase;
@@ -226,8 +227,8 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
                 .put("Verdict", verdict(service))
                 .put(
                         "Image",
-                        TerminalText.singleLine(Cells.withoutDigestIfTagged(
-                                service.spec().container().image())))
+                        TerminalText.singleLine(Cells.withoutDigestIfTagged(StoredReference.withoutPrefix(
+                                service.spec().container().image()))))
                 .row();
     }
 

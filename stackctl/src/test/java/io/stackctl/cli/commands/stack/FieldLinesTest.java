@@ -23,6 +23,12 @@ class FieldLinesTest {
     }
 
     @Test
+    void aStoredImageHasTheNameThatTheUserWrote() {
+        assertThat(lines(field("image", "web:1", "stackctl.internal/web:2@sha256:" + "b".repeat(64))))
+                .containsExactly("image        web:1 -> web:2@sha256:bbbbbbbbbbbb");
+    }
+
+    @Test
     void aPortThatMovesLeavesTheOtherPortsOfItsTarget() {
         assertThat(lines(
                         field("ports 80/tcp", "8100, x-park 5s, 8101", ""),
