@@ -76,8 +76,8 @@ public final class ProgressEvents {
                 .sorted(Comparator.comparing(Task::slot).thenComparing(Task::creationOrder))
                 .forEach(task -> addTaskEvent(service, Optional.ofNullable(earlierTasks.get(task.id())), task));
         addRolloutEvent(service, earlier.map(state -> state.service().progress()));
-        earlier.filter(state ->
-                        !PlannedChanges.describe(state, expected).equals(PlannedChanges.describe(service, expected)))
+        earlier.filter(state -> !PlannedChanges.describe(before.orElseThrow(), state, expected)
+                        .equals(PlannedChanges.describe(after, service, expected)))
                 .ifPresent(_ -> addChangeEvent(service));
         if (withCounts) {
             addCountEvent(service, earlier);
@@ -85,20 +85,21 @@ public final class ProgressEvents {
     }
 
     private void addChangeEvent(ServiceState service) {
-        String change = PlannedChanges.describe(service, expected);
+        String change = PlannedChanges.describe(after, service, expected);
         if (!change.isEmpty()) {
             collected.add(ProgressEvent.forPeople(service.shortName(), change));
         }
     }
 
     private void addCountEvent(ServiceState service, Optional<ServiceState> earlier) {
-        var step = PlannedChanges.step(service, expected);
-        Optional<RolloutCount> previous = earlier.flatMap(state -> RolloutCount.of(before.orElseThrow(), state, step));
+        Optional<RolloutCount> previous =
+                earlier.flatMap(state -> RolloutCount.of(before.orElseThrow(), state, expected));
         // The last replica and the end of the rollout may arrive in one status.
-        RolloutCount.of(after, service, step)
-                .or(() -> previous.map(count -> RolloutCount.of(
+        RolloutCount.of(after, service, expected)
+                .or(() -> previous.flatMap(count -> RolloutCount.of(
                         after,
                         service,
+                        expected,
                         service.service().progress() instanceof Progress.RolledBack
                                 ? Progress.Direction.BACK
                                 : count.direction())))

@@ -1,39 +1,49 @@
 package io.stackctl.cli.progress;
 
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.Replicas;
 import io.stackctl.report.ServiceState;
+import io.stackctl.report.SlotView;
 import io.stackctl.report.StackStatus;
+import io.stackctl.schedule.Slots;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** How many replicas serve the version that an update or a rollback leads to. */
-record RolloutCount(long reached, long desired, Progress.Direction direction) {
+/**
+ * How many replicas serve the version that an update or a rollback leads to.
+ *
+ * @param total the replicas that get a new task: those that the plan replaces or adds, or all if there is no plan
+ */
+record RolloutCount(long reached, long total, Progress.Direction direction) {
     /** Empty unless tasks are being replaced. A first start and scaling are also rollouts, but replace none. */
-    static Optional<RolloutCount> of(StackStatus status, ServiceState service, Optional<PlanStep> step) {
+    static Optional<RolloutCount> of(StackStatus status, ServiceState service, Expectation expected) {
         Optional<Progress.Direction> direction = switch (service.service().progress()) {
             case Progress.Rolling rolling -> Optional.of(rolling.direction());
             case Progress.Paused paused -> Optional.of(paused.direction());
             case Progress.Settled _, Progress.RolledBack _ -> Optional.empty();
         };
-        var replicas = Replicas.of(service, status.nodes());
         // Commands without a plan, such as promote, continue an update.
-        boolean replaces = step.orElse(null) instanceof PlanStep.Change change
+        boolean replaces = PlannedChanges.step(service, expected).orElse(null) instanceof PlanStep.Change change
                 ? change.effect() instanceof Effect.TasksReplaced
-                : replicas.outdated() > 0;
-        return direction
-                .filter(_ -> replaces && isCounted(service, replicas))
-                .map(toward -> of(status, service, toward));
+                : Replicas.of(service, status.nodes()).outdated() > 0;
+        return direction.filter(_ -> replaces).flatMap(toward -> of(status, service, expected, toward));
     }
 
     /** The final count of a planned replacement of tasks that no status showed while it ran. */
     static Optional<RolloutCount> ofUnseen(StackStatus status, ServiceState service, Expectation expected) {
-        boolean replaces = PlannedChanges.step(service, expected).orElse(null) instanceof PlanStep.Change change
-                && change.effect() instanceof Effect.TasksReplaced;
-        if (!replaces || !isCounted(service, Replicas.of(service, status.nodes()))) {
+        if (PlannedChanges.replacement(service, expected).isEmpty()) {
             return Optional.empty();
         }
         Progress progress = service.service().progress();
@@ -41,26 +51,106 @@ record RolloutCount(long reached, long desired, Progress.Direction direction) {
         // A canceled release leaves its services settled, although it has updated none.
         boolean settled = progress instanceof Progress.Settled && status.stackRevision() == expected.stackRevision();
         var direction = rolledBack || expected.rollback() ? Progress.Direction.BACK : Progress.Direction.FORWARD;
-        return rolledBack || settled ? Optional.of(of(status, service, direction)) : Optional.empty();
+        return rolledBack || settled ? of(status, service, expected, direction) : Optional.empty();
     }
 
-    private static boolean isCounted(ServiceState service, Replicas replicas) {
-        return !service.spec().mode().job() && replicas.desired() > 0;
-    }
-
-    /** A replica counts once it serves. After a rollout, the tasks that it kept may still have an earlier version. */
-    static RolloutCount of(StackStatus status, ServiceState service, Progress.Direction direction) {
-        Progress progress = service.service().progress();
-        boolean finished = progress instanceof Progress.Settled || progress instanceof Progress.RolledBack;
-        var replicas = Replicas.of(
-                service,
-                status.nodes(),
-                task -> task.serving() instanceof Serving.In
-                        && (finished || task.version().equals(service.service().version())));
-        return new RolloutCount(Math.min(replicas.updated(), replicas.desired()), replicas.desired(), direction);
+    /** A replica counts once it serves. Empty if there is nothing to count. */
+    static Optional<RolloutCount> of(
+            StackStatus status, ServiceState service, Expectation expected, Progress.Direction direction) {
+        ReleaseStage stage = ReleaseStage.of(status, service, expected);
+        if (stage == ReleaseStage.HELD
+                || service.spec().mode().job()
+                || service.spec().schedule().isPresent()) {
+            return Optional.empty();
+        }
+        var counter = new Counter(status, service, expected, direction);
+        RolloutCount count = PlannedChanges.replacement(service, expected)
+                .map(planned -> stage == ReleaseStage.UNDONE ? counter.ofUndo() : counter.ofPlan(planned))
+                .orElseGet(counter::ofAll);
+        return Optional.of(count).filter(_ -> count.total() > 0);
     }
 
     String text() {
-        return reached + " of " + desired + (direction == Progress.Direction.FORWARD ? " updated" : " rolled back");
+        return reached + " of " + total + (direction == Progress.Direction.FORWARD ? " updated" : " rolled back");
+    }
+
+    /** Counts slots and not tasks, because a slot has two tasks during a start-first update. */
+    private static final class Counter {
+        private final ServiceState service;
+        private final Expectation expected;
+        private final Progress.Direction direction;
+        private final List<Slot> slots = new ArrayList<>();
+        private final long replaceable;
+
+        Counter(StackStatus status, ServiceState service, Expectation expected, Progress.Direction direction) {
+            this.service = service;
+            this.expected = expected;
+            this.direction = direction;
+            Slots all = SlotView.slots(status, service);
+            Set<Slot> frozen = status.nodes().stream()
+                    .filter(node -> !node.takesNewTasks())
+                    .map(Node::id)
+                    .map(Slot.OnNode::new)
+                    .collect(Collectors.toSet());
+            all.kept().forEach(place -> slots.add(place.slot()));
+            slots.addAll(all.missing());
+            this.replaceable =
+                    all.wanted() - slots.stream().filter(frozen::contains).count();
+            slots.removeAll(frozen);
+        }
+
+        RolloutCount ofAll() {
+            return count(slotsWith(this::servesTarget), replaceable);
+        }
+
+        RolloutCount ofPlan(Effect.TasksReplaced planned) {
+            long total = (long) planned.tasks() + PlannedChanges.maxAddedReplicas(service, expected);
+            if (total >= replaceable) {
+                return ofAll();
+            }
+            return count(slotsWith(task -> servesTarget(task) && (isFinished() || isNew(task))), total);
+        }
+
+        /** An automatic rollback has no plan that a client sees. It leaves the slots alone that the update did not reach. */
+        RolloutCount ofUndo() {
+            Set<Slot> untouched = slotsWith(Task::occupiesSlot);
+            untouched.removeAll(slotsWith(this::isNew));
+            Set<Slot> restored = slotsWith(task -> servesTarget(task) || (serves(task) && !isNew(task)));
+            restored.removeAll(untouched);
+            return count(
+                    restored,
+                    replaceable - slots.stream().filter(untouched::contains).count());
+        }
+
+        private RolloutCount count(Set<Slot> reached, long total) {
+            return new RolloutCount(
+                    Math.min(slots.stream().filter(reached::contains).count(), total), total, direction);
+        }
+
+        private Set<Slot> slotsWith(Predicate<Task> condition) {
+            return service.tasks().stream()
+                    .filter(condition)
+                    .map(Task::slot)
+                    .collect(Collectors.toCollection(HashSet::new));
+        }
+
+        /** After a rollout, the tasks that it kept may still have an earlier version. */
+        private boolean servesTarget(Task task) {
+            return serves(task)
+                    && (isFinished() || task.version().equals(service.service().version()));
+        }
+
+        private static boolean serves(Task task) {
+            return task.alive() && task.serving() instanceof Serving.In;
+        }
+
+        private boolean isNew(Task task) {
+            return task.creationOrder().revision().compareTo(expected.revision()) >= 0;
+        }
+
+        private boolean isFinished() {
+            Progress progress = service.service().progress();
+            return progress instanceof Progress.Settled || progress instanceof Progress.RolledBack;
+        }
     }
 }

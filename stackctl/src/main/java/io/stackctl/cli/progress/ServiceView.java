@@ -5,6 +5,7 @@ package io.stackctl.cli.progress;
  *
  * @param done how many of the {@code desired} slots have converged
  * @param replicaCount the replica count as in {@code stackctl services}, or the completed tasks once all have completed
+ * @param shown the mark and the count for people; scripts keep {@code mark} and {@code replicaCount}
  * @param progress how far an update, a scale-down or a job has come, such as {@code 1 of 3 updated}; empty otherwise
  * @param state the state in one or two words
  * @param detail what is missing, or what changed, in the words that JSON and JUnit reports have
@@ -19,6 +20,7 @@ public record ServiceView(
         int done,
         int desired,
         String replicaCount,
+        Shown shown,
         String progress,
         String state,
         String detail,
@@ -48,10 +50,19 @@ public record ServiceView(
         }
     }
 
+    public record Shown(Mark mark, String replicaCount) {}
+
+    /** For a service that is up again after a rollback that another service caused. */
+    ServiceView shownAsDone() {
+        var finished = new Shown(Mark.DONE, shown.replicaCount());
+        return new ServiceView(
+                name, mark, done, desired, replicaCount, finished, progress, state, detail, change, "", "", monitored);
+    }
+
     /** Returns the count and the state, such as {@code 3/3 updating (1 of 3 updated)}. */
     String summary() {
         String word = mark == Mark.FAILED && state.equals(PAUSED) ? "failed" : state;
-        return mark == Mark.UNCHANGED ? word : replicaCount + " " + word + progressSuffix();
+        return mark == Mark.UNCHANGED ? word : shown.replicaCount() + " " + word + progressSuffix();
     }
 
     /**
@@ -59,11 +70,11 @@ public record ServiceView(
      */
     String waitingFor() {
         String reason = monitored ? "monitoring the new tasks" : lastingNote;
-        return name + " " + replicaCount + progressSuffix() + (reason.isEmpty() ? "" : ", " + reason);
+        return name + " " + shown.replicaCount() + progressSuffix() + (reason.isEmpty() ? "" : ", " + reason);
     }
 
     boolean isAwaited() {
-        return monitored || (mark != Mark.DONE && mark != Mark.UNCHANGED);
+        return monitored || (shown.mark() != Mark.DONE && shown.mark() != Mark.UNCHANGED);
     }
 
     private String progressSuffix() {

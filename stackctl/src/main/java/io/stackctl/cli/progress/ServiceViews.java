@@ -6,6 +6,7 @@ import io.stackctl.cli.progress.ServiceView.Mark;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.PlanStep;
@@ -19,6 +20,8 @@ import io.stackctl.report.SlotView;
 import io.stackctl.report.StackStatus;
 import io.stackctl.report.TaskDescriptions;
 import io.stackctl.rollout.IgnoredFailures;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.text.ImageName;
@@ -65,7 +68,9 @@ final class ServiceViews {
     private final StackStatus status;
     private final Rollouts rollouts;
     private final ServiceState service;
+    private final Expectation expected;
     private final Optional<PlanStep> step;
+    private final ReleaseStage stage;
     private final String plannedChange;
     private final List<SlotView> slots;
     private final int done;
@@ -76,7 +81,9 @@ final class ServiceViews {
         this.status = status;
         this.service = service;
         this.step = PlannedChanges.step(service, expected);
-        this.plannedChange = PlannedChanges.describe(service, expected);
+        this.expected = expected;
+        this.stage = ReleaseStage.of(status, service, expected);
+        this.plannedChange = PlannedChanges.describe(status, service, expected);
         var serviceSlots = SlotView.slots(status, service);
         this.slots = SlotView.of(status, service, serviceSlots);
         int omittedEmptySlots = serviceSlots.wanted()
@@ -178,22 +185,29 @@ final class ServiceViews {
 
     /** Whether the service's update has not started yet because the deploy's pre-deploy commands are still running. */
     private boolean waitsForPreDeploy() {
-        return !service.service().preDeploy()
-                && step.filter(PlanStep.Change.class::isInstance).isPresent()
-                && rollouts.includePreDeploy();
+        return stage == ReleaseStage.HELD && rollouts.includePreDeploy();
     }
 
     /** A rollback is not a failure if it was requested or happened before this deploy. */
     private ServiceView rolledBack(Progress.RolledBack rollback) {
-        boolean untouched =
-                step.filter(PlanStep.Keep.class::isInstance).isPresent() && status.phase() == StackPhase.ROLLING;
-        boolean harmless = status.phase() == StackPhase.SETTLED || !rollback.failed() || untouched;
+        boolean earlier = stage == ReleaseStage.HELD
+                || step.filter(PlanStep.Keep.class::isInstance).isPresent()
+                || (expected.rollback() && status.stackRevision() == expected.stackRevision());
+        boolean harmless = status.phase() == StackPhase.SETTLED || !rollback.failed() || earlier;
         if (harmless && done == desired) {
             return convergedView();
         }
-        return rollback.failed()
-                ? line(Mark.FAILED, "rolled back", TaskDescriptions.oneLine(rollback.why()))
-                : unconvergedView();
+        if (!rollback.failed()) {
+            return unconvergedView();
+        }
+        ServiceView failed = line(Mark.FAILED, "rolled back", TaskDescriptions.oneLine(rollback.why()));
+        return done == desired && blamesAnotherService(rollback.cause()) ? failed.shownAsDone() : failed;
+    }
+
+    private static boolean blamesAnotherService(RolloutCause cause) {
+        return cause instanceof RolloutCause.ReleaseFailed
+                || cause instanceof RolloutCause.ReleaseCanceled
+                || cause instanceof RolloutCause.OtherServiceFailed;
     }
 
     private ServiceView pendingLine(Mark mark, String state) {
@@ -218,6 +232,7 @@ final class ServiceViews {
                 done,
                 desired,
                 count,
+                new ServiceView.Shown(mark, completed ? count : steadyCount(replicas)),
                 completed ? "" : progressText(mark, replicas),
                 state,
                 detail,
@@ -227,20 +242,40 @@ final class ServiceViews {
                 mark == Mark.DONE && service.service().progress() instanceof Progress.Rolling);
     }
 
-    private String progressText(Mark mark, Replicas replicas) {
-        if (service.service().removing()
+    /** The tasks that Docker counts as desired vary while those of a global service overlap, and while a job runs. */
+    private String steadyCount(Replicas replicas) {
+        if (isInactive()) {
+            return replicas.ratio();
+        }
+        int total = switch (service.spec().mode()) {
+            case Mode.Replicated(int count) -> count;
+            case Mode.ReplicatedJob(int concurrent, int completions) -> Math.min(concurrent, completions);
+            case Mode.Global _, Mode.GlobalJob _ -> desired;
+        };
+        return replicas.running() + "/" + total;
+    }
+
+    private boolean isInactive() {
+        return service.service().removing()
                 || service.service().stopped()
-                || service.spec().schedule().isPresent()) {
+                || service.spec().schedule().isPresent();
+    }
+
+    private String progressText(Mark mark, Replicas replicas) {
+        if (isInactive()) {
             return "";
         }
         if (service.spec().mode().job()) {
-            return replicas.completedRatio() + " " + COMPLETED;
+            return Math.min(replicas.completed(), desired) + "/" + desired + " " + COMPLETED;
         }
         if (mark == Mark.DONE && replicas.running() > replicas.desired()) {
             return (replicas.running() - replicas.desired()) + " stopping";
         }
-        return RolloutCount.of(status, service, step)
-                .filter(_ -> mark != Mark.DONE)
+        // The reason for a canary's pause has its own count.
+        boolean canaryReady = service.service().progress() instanceof Progress.Paused paused
+                && paused.cause() instanceof RolloutCause.CanaryReady;
+        return RolloutCount.of(status, service, expected)
+                .filter(_ -> mark != Mark.DONE && !canaryReady)
                 .map(RolloutCount::text)
                 .orElse("");
     }
@@ -395,13 +430,12 @@ final class ServiceViews {
 
     private List<String> orderAndDuration() {
         var parts = new ArrayList<String>();
-        if (step.orElse(null) instanceof PlanStep.Change change && change.effect() instanceof Effect.TasksReplaced) {
-            parts.add(
-                    switch (service.spec().update().order()) {
-                        case START_FIRST -> "start-first";
-                        case STOP_FIRST -> "stop-first";
-                    });
-        }
+        PlannedChanges.replacement(service, expected)
+                .filter(planned -> planned.tasks() > 0 && stage == ReleaseStage.AS_PLANNED)
+                .map(planned -> planned.order() == Rollout.Order.STOP_FIRST || planned.forcedStopFirst()
+                        ? "stop-first"
+                        : "start-first")
+                .ifPresent(parts::add);
         elapsed().map(Durations::brief).ifPresent(parts::add);
         return parts;
     }

@@ -80,10 +80,11 @@ public record StackView(String name, String revisions, List<ServiceView> service
                         .orElse("")));
         int spareLines = Limits.MAX_WRAPPED_VIEW_LINES - 1 - services.size();
         for (ServiceView service : services) {
-            String start = " " + service.mark().symbol() + " " + padded(service.name(), nameWidth) + "  "
+            String start = " " + service.shown().mark().symbol() + " " + padded(service.name(), nameWidth) + "  "
                     + padded(service.summary(), stateWidth);
             // The cause of a failure is printed below the view, where it is not truncated.
-            List<String> parts = Stream.of(service.change(), service.mark() == Mark.FAILED ? "" : noteOf.apply(service))
+            List<String> parts = Stream.of(
+                            service.change(), service.shown().mark() == Mark.FAILED ? "" : noteOf.apply(service))
                     .filter(part -> !part.isEmpty())
                     .toList();
             List<String> wrapped = layOut(start, parts, width);

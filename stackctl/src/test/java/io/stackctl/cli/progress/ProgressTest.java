@@ -48,7 +48,7 @@ class ProgressTest {
                                     Optional.of("hub.example/web:v1.4.2"),
                                     false,
                                     true)),
-                            new Effect.TasksReplaced(2, Rollout.Order.STOP_FIRST, 1, false)),
+                            new Effect.TasksReplaced(2, Rollout.Order.START_FIRST, 1, false)),
                     new PlanStep.Keep(
                             new Subject(ObjectKind.SERVICE, "demo_redis", "sid-redis"),
                             PlanStep.Keep.Reason.UNCHANGED)));

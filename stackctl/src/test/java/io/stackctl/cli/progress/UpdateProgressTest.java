@@ -51,7 +51,7 @@ class UpdateProgressTest {
         var step = new PlanStep.Change(
                 new Subject(ObjectKind.SERVICE, "demo_web", "sid-web"),
                 List.of(image),
-                new Effect.TasksReplaced(2, Rollout.Order.STOP_FIRST, 1, false));
+                new Effect.TasksReplaced(2, Rollout.Order.START_FIRST, 1, false));
         return new Expectation(new Revision(100), 43, true, List.of(step));
     }
 
@@ -252,10 +252,21 @@ class UpdateProgressTest {
     }
 
     @Test
+    void aStoredImageHasTheNameThatTheUserWrote() {
+        Expectation built = plan(
+                "stackctl.internal/web:1@sha256:" + "a".repeat(64), "stackctl.internal/web:2@sha256:" + "b".repeat(64));
+
+        assertThat(PlannedChanges.describe(
+                        FAILING_CHECK, FAILING_CHECK.services().getFirst(), built))
+                .isEqualTo("image web:1 -> web:2");
+    }
+
+    @Test
     void digestsAreShortAndAppearOnlyIfTheNamesAreEqual() {
         Expectation repushed = plan("web:1@sha256:" + "a".repeat(64), "web:1@sha256:" + "b".repeat(64));
 
-        assertThat(PlannedChanges.describe(FAILING_CHECK.services().getFirst(), repushed))
+        assertThat(PlannedChanges.describe(
+                        FAILING_CHECK, FAILING_CHECK.services().getFirst(), repushed))
                 .isEqualTo("image web:1@sha256:aaaaaaaaaaaa -> web:1@sha256:bbbbbbbbbbbb");
     }
 }
