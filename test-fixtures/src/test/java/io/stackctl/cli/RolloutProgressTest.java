@@ -94,6 +94,20 @@ class RolloutProgressTest {
     }
 
     @Test
+    void aLackOfRoomShowsAsStopFirst() throws IOException {
+        String full = "replicas: 2, placement: {max_replicas_per_node: 1}, update_config: {order: start-first},"
+                + " rollback_config: {order: start-first}";
+        deploy(0, web(1, "good", full));
+
+        assertThat(deploy(0, web(2, "good", full), LIVE))
+                .contains("stop-first  ")
+                .doesNotContain("start-first  ");
+        assertThat(run(0, List.of("rollback", LIVE, "shop")))
+                .contains("stop-first  ")
+                .doesNotContain("start-first  ");
+    }
+
+    @Test
     void anAutomaticRollbackCountsOnlyTheReplicasThatWereUpdated() throws IOException {
         deploy(0, web(1, "good", "replicas: 3"));
 
@@ -145,6 +159,25 @@ class RolloutProgressTest {
         String job = "services: {job: {image: 'shop/job:1', command: [behave, good], deploy: {mode: global-job}}}";
 
         assertThat(deploy(0, job, LIVE)).contains("2/2 completed").doesNotContainPattern("\\d/[013]\\b");
+    }
+
+    @Test
+    void aReplicaThatHasCompletedStaysCounted() throws IOException {
+        String once = "replicas: 2, restart_policy: {condition: none}";
+        String exits = "    labels: {exits: 'true'}\n";
+        deploy(0, web(1, "good", once) + exits);
+
+        assertThat(counts(deploy(0, web(2, "good", once) + exits))).containsExactly("1 of 2 updated", "2 of 2 updated");
+    }
+
+    @Test
+    void aScheduledServiceReplacesNothing() throws IOException {
+        String schedule = "    x-schedule: '0 3 * * *'\n";
+        deploy(0, web(1, "good", "mode: replicated-job") + schedule);
+
+        assertThat(deploy(0, web(2, "good", "mode: replicated-job") + schedule, LIVE))
+                .contains("scheduled", "image shop/web:1 -> shop/web:2")
+                .doesNotContain("updated", "-first");
     }
 
     @Test

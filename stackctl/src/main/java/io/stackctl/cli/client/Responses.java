@@ -46,7 +46,22 @@ public final class Responses {
     }
 
     /** A rollback that has begun. Managers up to version 1.4 send no {@code rehearsed} plan. */
-    public record RollbackResult(DeployResult started, Optional<Preview> rehearsed) {}
+    public record RollbackResult(DeployResult started, Optional<Preview> rehearsed) {
+        /** Only the rehearsed steps say whether a lack of room overrides start-first. */
+        public Expectation expectation() {
+            Expectation planned = started.expectation();
+            List<PlanStep> steps =
+                    rehearsed.map(preview -> preview.plan().steps()).orElse(planned.steps());
+            return new Expectation(
+                    planned.revision(),
+                    planned.stackRevision(),
+                    planned.changed(),
+                    steps,
+                    planned.uncheckedServices(),
+                    /* rollback= */ true,
+                    planned.planUnknown());
+        }
+    }
 
     /** The plan of a deploy. {@code warnings} and {@code uncheckedServices} are as in {@link DeployResult}. */
     public record Preview(

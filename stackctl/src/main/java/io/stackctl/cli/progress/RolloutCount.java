@@ -1,10 +1,12 @@
 package io.stackctl.cli.progress;
 
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskId;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.report.Expectation;
@@ -54,13 +56,11 @@ record RolloutCount(long reached, long total, Progress.Direction direction) {
         return rolledBack || settled ? of(status, service, expected, direction) : Optional.empty();
     }
 
-    /** A replica counts once it serves. Empty if there is nothing to count. */
+    /** A replica counts once it serves, or has completed for good. Empty if there is nothing to count. */
     static Optional<RolloutCount> of(
             StackStatus status, ServiceState service, Expectation expected, Progress.Direction direction) {
         ReleaseStage stage = ReleaseStage.of(status, service, expected);
-        if (stage == ReleaseStage.HELD
-                || service.spec().mode().job()
-                || service.spec().schedule().isPresent()) {
+        if (stage == ReleaseStage.HELD || service.spec().mode().job()) {
             return Optional.empty();
         }
         var counter = new Counter(status, service, expected, direction);
@@ -81,6 +81,7 @@ record RolloutCount(long reached, long total, Progress.Direction direction) {
         private final Progress.Direction direction;
         private final List<Slot> slots = new ArrayList<>();
         private final long replaceable;
+        private final Set<TaskId> completed;
 
         Counter(StackStatus status, ServiceState service, Expectation expected, Progress.Direction direction) {
             this.service = service;
@@ -97,10 +98,16 @@ record RolloutCount(long reached, long total, Progress.Direction direction) {
             this.replaceable =
                     all.wanted() - slots.stream().filter(frozen::contains).count();
             slots.removeAll(frozen);
+            this.completed = SlotView.of(status, service, all).stream()
+                    .filter(slot -> slot.stage() == SlotView.Stage.DONE)
+                    .flatMap(slot -> slot.task().stream())
+                    .filter(task -> task.phase() == Phase.COMPLETE)
+                    .map(Task::id)
+                    .collect(Collectors.toSet());
         }
 
         RolloutCount ofAll() {
-            return count(slotsWith(this::servesTarget), replaceable);
+            return count(slotsWith(this::hasReachedTarget), replaceable);
         }
 
         RolloutCount ofPlan(Effect.TasksReplaced planned) {
@@ -108,14 +115,14 @@ record RolloutCount(long reached, long total, Progress.Direction direction) {
             if (total >= replaceable) {
                 return ofAll();
             }
-            return count(slotsWith(task -> servesTarget(task) && (isFinished() || isNew(task))), total);
+            return count(slotsWith(task -> hasReachedTarget(task) && (isFinished() || isNew(task))), total);
         }
 
         /** An automatic rollback has no plan that a client sees. It leaves the slots alone that the update did not reach. */
         RolloutCount ofUndo() {
             Set<Slot> untouched = slotsWith(Task::occupiesSlot);
             untouched.removeAll(slotsWith(this::isNew));
-            Set<Slot> restored = slotsWith(task -> servesTarget(task) || (serves(task) && !isNew(task)));
+            Set<Slot> restored = slotsWith(task -> hasReachedTarget(task) || (isUp(task) && !isNew(task)));
             restored.removeAll(untouched);
             return count(
                     restored,
@@ -135,13 +142,13 @@ record RolloutCount(long reached, long total, Progress.Direction direction) {
         }
 
         /** After a rollout, the tasks that it kept may still have an earlier version. */
-        private boolean servesTarget(Task task) {
-            return serves(task)
+        private boolean hasReachedTarget(Task task) {
+            return isUp(task)
                     && (isFinished() || task.version().equals(service.service().version()));
         }
 
-        private static boolean serves(Task task) {
-            return task.alive() && task.serving() instanceof Serving.In;
+        private boolean isUp(Task task) {
+            return (task.alive() && task.serving() instanceof Serving.In) || completed.contains(task.id());
         }
 
         private boolean isNew(Task task) {

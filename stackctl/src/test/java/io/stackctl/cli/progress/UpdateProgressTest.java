@@ -262,6 +262,17 @@ class UpdateProgressTest {
     }
 
     @Test
+    void aReportNamesAStoredImageAsTheUserWroteIt() {
+        StackStatus status =
+                rolling(web(Progress.Direction.FORWARD).image("stackctl.internal/web:2@sha256:" + "b".repeat(64)));
+        var report = ReleaseReport.afterTimeout(ReleaseFacts.of(status, Optional.empty(), new TreeMap<>()));
+
+        assertThat(String.join("\n", ReportBlock.lines(report, List.of())))
+                .contains("on web:2")
+                .doesNotContain("stackctl.internal");
+    }
+
+    @Test
     void digestsAreShortAndAppearOnlyIfTheNamesAreEqual() {
         Expectation repushed = plan("web:1@sha256:" + "a".repeat(64), "web:1@sha256:" + "b".repeat(64));
 

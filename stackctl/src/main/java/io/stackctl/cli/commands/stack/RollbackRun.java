@@ -36,7 +36,7 @@ record RollbackRun(CommandContext context, WaitOptions options, LockOption lockO
                             context,
                             client,
                             new AwaitedStack(stack, command),
-                            started.expectation().forRollback(),
+                            result.expectation(),
                             printer,
                             options.rolloutTimeout())
                     .run();

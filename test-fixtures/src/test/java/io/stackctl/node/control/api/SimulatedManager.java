@@ -108,6 +108,11 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
     }
 
     @Override
+    public void deployCanary(DeployRequest request, StreamObserver<DeployReply> observer) {
+        deploy(request, observer);
+    }
+
+    @Override
     public void rollbackStack(RollbackStackRequest message, StreamObserver<DeployReply> observer) {
         var request = new StackRequests.Rollback(
                 handlers.id(),
