@@ -8,7 +8,6 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Claims;
 import io.stackctl.release.Release;
@@ -75,12 +74,7 @@ public final class ReleaseCancellation {
         var message = "revision " + revision.number() + " failed: " + reason + "; revision "
                 + base.get().number() + " was left unchanged";
         var context = new PlanContext(
-                now,
-                ids,
-                revision.author(),
-                message,
-                Optional.empty(),
-                new RevisionOrigin.AutomaticRollback(failedTask));
+                now, ids, revision.author(), message, Optional.empty(), RollbackOrigins.automatic(release, failedTask));
         var draft = PlanDraft.ofRevision(release.cluster(), stack, new DeployOptions(false, true), context);
         restore(
                 new RevisionPlanner(

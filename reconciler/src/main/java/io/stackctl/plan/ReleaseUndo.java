@@ -8,7 +8,6 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
@@ -66,8 +65,8 @@ public final class ReleaseUndo {
                                 + found.cause().text())
                         .orElse("")
                 + "; rolled back to revision " + target;
-        var origin = new RevisionOrigin.AutomaticRollback(
-                failure.flatMap(found -> found.cause().failedTask()));
+        var origin = RollbackOrigins.automatic(
+                release, failure.flatMap(found -> found.cause().failedTask()));
         var context = new PlanContext(now, ids, release.revision().author(), message, Optional.empty(), origin);
         var planner = new RevisionPlanner(
                 PlanDraft.ofRevision(release.cluster(), release.stack(), new DeployOptions(true, true), context), born);

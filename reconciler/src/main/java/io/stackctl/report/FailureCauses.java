@@ -184,28 +184,32 @@ public final class FailureCauses {
         }
         return Optional.of(ofUndone(
                 RollbackMessage.decode(rollback.message()),
-                rollback.origin().failedTask(),
+                rollback.origin(),
                 (service, cause) -> tasks.ofUndone(service, cause, stack, rollback)));
     }
 
     /** {@code unnamed} finds the task of a cause that names none. */
     private FailureCause ofUndone(
             RollbackMessage message,
-            Optional<String> failedTask,
+            RevisionOrigin origin,
             BiFunction<ServiceState, RolloutCause, Optional<WitnessedTask>> unnamed) {
         Optional<ServiceState> service = message.service().flatMap(this::serviceNamed);
-        Optional<FailureCause> ofTask = failedTask
+        Optional<FailureCause> ofTask = origin.failedTask()
                 .or(() -> message.cause().flatMap(RolloutCause::failedTask))
                 .flatMap(tasks::named)
                 .or(() -> service.flatMap(found -> message.cause().flatMap(cause -> unnamed.apply(found, cause))))
-                .map(this::describe);
+                .map(found -> TaskFailureSummary.of(found.task(), found.service(), facts, origin.taskFailure()));
         if (message.cause().isEmpty()) {
             return ofTask.orElseGet(() -> FailureCause.withoutTask(Optional.empty(), StoredCauses.UNKNOWN));
         }
         RolloutCause cause = message.cause().get();
         Optional<String> shownName = service.map(ServiceState::shortName).or(message::service);
-        return withRefusals(
-                ofTask.orElseGet(() -> withoutTask(service.map(ServiceState::name), shownName, cause)), cause);
+        Optional<String> name = service.map(ServiceState::name);
+        FailureCause found = ofTask.or(() -> origin.taskFailure()
+                        .map(failure ->
+                                FailureCause.withoutTask(name, prefix(shownName) + "a new task failed: " + failure)))
+                .orElseGet(() -> withoutTask(name, shownName, cause));
+        return withRefusals(found, cause);
     }
 
     private Optional<ServiceState> serviceNamed(String name) {
@@ -300,13 +304,16 @@ public final class FailureCauses {
         if (cause instanceof RolloutCause.RollbackRefused refused) {
             return withoutTask(service, shownName, refused.failure());
         }
-        String prefix = shownName.map(name -> name + ": ").orElse("");
         String summary = switch (cause) {
             case RolloutCause.ReleaseFailed failed -> "another service failed in revision " + failed.failedRevision();
             case RolloutCause.ReleaseCanceled _ -> "the release was canceled";
-            default -> prefix + TaskError.redactProbeOutput(StoredCauses.text(cause));
+            default -> prefix(shownName) + TaskError.redactProbeOutput(StoredCauses.text(cause));
         };
         return FailureCause.withoutTask(service, summary);
+    }
+
+    private static String prefix(Optional<String> shownName) {
+        return shownName.map(name -> name + ": ").orElse("");
     }
 
     private FailureCause ofUndoneRevision(Fault.RevisionUndone undone) {
@@ -314,7 +321,7 @@ public final class FailureCauses {
                 .flatMap(this::undoneByReportedRevision)
                 .orElseGet(() -> ofUndone(
                         RollbackMessage.decode(undone.reason()),
-                        undone.failedTask(),
+                        new RevisionOrigin.AutomaticRollback(undone.failedTask()),
                         (service, cause) ->
                                 service.service().preDeploy() ? tasks.ofRollout(service, cause) : Optional.empty()));
     }

@@ -218,7 +218,7 @@ public record ServiceHealth(
             if (task.status().unhealthy()) {
                 return label(task) + " did not become healthy in time: " + TaskDescriptions.cause(task);
             }
-            return label(task) + " " + UnreadyTasks.event(task, service, "", nodes, now);
+            return label(task) + " " + UnreadyTasks.event(task, service, "", nodes, now, Optional.empty());
         }
 
         /** Problems of the tasks themselves, which can occur in any state of a rollout. */

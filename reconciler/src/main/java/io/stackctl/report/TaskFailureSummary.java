@@ -13,6 +13,11 @@ final class TaskFailureSummary {
     private TaskFailureSummary() {}
 
     static FailureCause of(Task task, ServiceState service, ReleaseFacts facts) {
+        return of(task, service, facts, Optional.empty());
+    }
+
+    /** {@code recorded} is what was wrong with the task before a rollback stopped it, which clears its error. */
+    static FailureCause of(Task task, ServiceState service, ReleaseFacts facts, Optional<String> recorded) {
         String image = TaskVersion.of(task.spec(), service, facts)
                 .image()
                 .map(name -> " (" + name + ")")
@@ -20,7 +25,7 @@ final class TaskFailureSummary {
         String place = task.node()
                 .map(id -> " on " + TaskDescriptions.hostname(id, facts.status().nodes()))
                 .orElse("");
-        String summary = name(task, service) + image + " " + event(task, service, place, facts.status());
+        String summary = name(task, service) + image + " " + event(task, service, place, facts.status(), recorded);
         return new FailureCause(
                 Optional.of(service.name()), TaskDescriptions.oneLine(summary), Optional.of(task), checkOutput(task));
     }
@@ -32,7 +37,8 @@ final class TaskFailureSummary {
                 : service.shortName();
     }
 
-    private static String event(Task task, ServiceState service, String place, StackStatus status) {
+    private static String event(
+            Task task, ServiceState service, String place, StackStatus status, Optional<String> recorded) {
         if (Evictions.wasEvicted(service.service(), service.spec(), task)) {
             return Evictions.EXPLANATION;
         }
@@ -55,7 +61,7 @@ final class TaskFailureSummary {
         if (task.status().activity().failedCheck().isPresent()) {
             return "has not passed its health check" + place;
         }
-        return UnreadyTasks.event(task, service, place, status.nodes(), status.at());
+        return UnreadyTasks.event(task, service, place, status.nodes(), status.at(), recorded);
     }
 
     private static String detail(String text) {

@@ -13,11 +13,13 @@ final class UnreadyTasks {
     private UnreadyTasks() {}
 
     /** {@code place} is empty, or such as {@code " on m1"}. */
-    static String event(Task task, ServiceState service, String place, List<Node> nodes, Instant now) {
+    static String event(
+            Task task, ServiceState service, String place, List<Node> nodes, Instant now, Optional<String> recorded) {
         if (task.attempts().early() > 0) {
             return (task.alive() ? "keeps failing" : "kept failing") + place;
         }
-        Optional<String> reason = reason(task, service, nodes, now).map(TaskDescriptions::oneLine);
+        Optional<String> reason =
+                recorded.or(() -> reason(task, service, nodes, now)).map(TaskDescriptions::oneLine);
         if (hasMissedDeadline(task, service, now)) {
             return "was not serving within x-progress-deadline" + place
                     + reason.map(": "::concat).orElse("");

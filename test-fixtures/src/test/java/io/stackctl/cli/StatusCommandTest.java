@@ -310,6 +310,21 @@ class StatusCommandTest {
     }
 
     @Test
+    void theCauseOutlivesAServiceThatTheRollbackRemoves() throws Exception {
+        deploy("app:1", "shop");
+        Path file = Files.writeString(directory.resolve("renamed.yml"), "services: {api: {image: 'missing:1'}}");
+        run(3, "deploy --resolve-image never --prune --on-failure rollback -c " + file + " shop");
+        Await.until(
+                "the failed service is gone", () -> cluster.state().services().size() == 1);
+
+        String cause = "api: a new task failed: cannot pull image missing:1";
+        assertThat(run(3, "status shop").out()).contains("Cause:    " + cause).doesNotContain("stackctl logs");
+        assertThat(run(3, "status -o json shop").out()).contains(cause);
+        deploy("app:2", "shop");
+        assertThat(onTerminal("history shop")).contains("Cause:   " + cause);
+    }
+
+    @Test
     void aCrashLoopAfterTheRolloutDegradesTheStack() throws Exception {
         deploy("app:1", "shop");
         ProcessRun status = Await.value("a crash loop is listed", LIMIT, () -> {

@@ -10,6 +10,11 @@ public sealed interface RevisionOrigin {
         return Optional.empty();
     }
 
+    /** What was wrong with {@link #failedTask}, such as {@code exit 3}. Empty before log format 13. */
+    default Optional<String> taskFailure() {
+        return Optional.empty();
+    }
+
     /** The full names of the services that the revision's deploy left as they were. */
     default List<String> skippedServices() {
         return List.of();
@@ -39,5 +44,9 @@ public sealed interface RevisionOrigin {
     record ManualChange() implements RevisionOrigin {}
 
     /** The cluster undid the preceding revision, because its rollout or a pre-deploy command failed. */
-    record AutomaticRollback(Optional<String> failedTask) implements RevisionOrigin {}
+    record AutomaticRollback(Optional<String> failedTask, Optional<String> taskFailure) implements RevisionOrigin {
+        public AutomaticRollback(Optional<String> failedTask) {
+            this(failedTask, Optional.empty());
+        }
+    }
 }

@@ -123,6 +123,7 @@ public final class StackCodec {
         };
         var message = RevisionOriginMessage.newBuilder().setKind(kind).addAllSkippedServices(origin.skippedServices());
         origin.failedTask().ifPresent(message::setFailedTask);
+        origin.taskFailure().ifPresent(message::setTaskFailure);
         return message.build();
     }
 
@@ -134,7 +135,9 @@ public final class StackCodec {
             case DOCKER_API -> new RevisionOrigin.DockerApi();
             case MANUAL_CHANGE -> new RevisionOrigin.ManualChange();
             case AUTOMATIC_ROLLBACK ->
-                new RevisionOrigin.AutomaticRollback(Decoding.when(message.hasFailedTask(), message.getFailedTask()));
+                new RevisionOrigin.AutomaticRollback(
+                        Decoding.when(message.hasFailedTask(), message.getFailedTask()),
+                        Decoding.when(message.hasTaskFailure(), message.getTaskFailure()));
             case UNSPECIFIED, UNRECOGNIZED ->
                 throw DecodeException.fromNewerVersion("a revision origin of an unknown kind");
         };
