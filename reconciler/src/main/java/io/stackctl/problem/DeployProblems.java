@@ -71,7 +71,10 @@ final class DeployProblems {
     /** The first service whose failure counts against the release. */
     private static Optional<Service> failedService(Release release) {
         if (release.revision().result() == StackRevision.Result.FAILED) {
-            return release.owned().filter(DeployProblems::hasFailed).findFirst();
+            var facts = ReleaseFacts.of(release.cluster(), release.stack());
+            return release.owned()
+                    .filter(service -> hasFailed(service) && !facts.failedInEarlierRelease(service))
+                    .findFirst();
         }
         // A revision that waits for its pre-deploy commands has not updated any service, so failures predate it.
         if (release.revision().awaitsPreDeploy()) {

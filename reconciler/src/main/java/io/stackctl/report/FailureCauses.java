@@ -74,7 +74,7 @@ public final class FailureCauses {
         }
         return status.services().stream()
                 .filter(service -> service.service().progress() instanceof Progress.Rolling
-                        && !facts.failedInEarlierRelease(service))
+                        && !facts.failedInEarlierRelease(service.service()))
                 .flatMap(service -> recordedCause(service)
                         .filter(FailureCauses::isOwnFailure)
                         .<Fault>map(cause -> new Fault.RolloutStopped(service.name(), cause))
@@ -95,7 +95,7 @@ public final class FailureCauses {
 
     private boolean isEarlier(Fault fault) {
         return fault instanceof Fault.RolloutStopped stopped
-                && facts.failedInEarlierRelease(service(stopped.service()));
+                && facts.failedInEarlierRelease(service(stopped.service()).service());
     }
 
     private boolean stoppedRollback(Fault fault) {
@@ -130,7 +130,7 @@ public final class FailureCauses {
 
     /** The reason to show beside the service's state. Scripts read {@link ServiceHealth#reason} instead. */
     public String reason(ServiceState service, ServiceHealth health) {
-        return explains(health) && !facts.failedInEarlierRelease(service)
+        return explains(health) && !facts.failedInEarlierRelease(service.service())
                 ? ofService(service).map(FailureCause::summary).orElse(health.reason())
                 : health.reason();
     }

@@ -121,15 +121,14 @@ public record ReleaseFacts(
         ServiceHealth health = ServiceHealth.of(service, status.nodes(), status.at());
         boolean showsFailure =
                 FailureCauses.explains(health) || service.service().preDeploy();
-        return showsFailure && failedInEarlierRelease(service) ? health.ofEarlierRelease() : health;
+        return showsFailure && failedInEarlierRelease(service.service()) ? health.ofEarlierRelease() : health;
     }
 
     /**
      * Whether the failure that the service records was undone before the latest release began. A service keeps that record
      * until a release changes it. A paused update is never such a failure, because it still holds up the stack.
      */
-    boolean failedInEarlierRelease(ServiceState state) {
-        Service service = state.service();
+    public boolean failedInEarlierRelease(Service service) {
         Optional<Instant> undoneAt = switch (service.progress()) {
             case Progress.RolledBack rolledBack ->
                 Optional.of(Collections.min(List.of(rolledBack.at(), service.updatedAt())));
