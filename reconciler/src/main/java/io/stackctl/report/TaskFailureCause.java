@@ -45,7 +45,7 @@ public final class TaskFailureCause {
                 || status.hasError(TaskError.StoppedUnhealthy.class)
                 || status.unhealthy()
                 || status.activity().failedCheck().isPresent()
-                || (status.phase() == Phase.STARTING && status.message().equals(Status.PROCESS_STARTED));
+                || (status.phase() == Phase.STARTING && status.activity().isProcessStarted());
     }
 
     /** Replaces control characters with spaces. */

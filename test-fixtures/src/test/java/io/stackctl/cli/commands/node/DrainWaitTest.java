@@ -161,12 +161,13 @@ class DrainWaitTest {
     void statusExplainsATaskThatADrainStoppedAndRepeatsTheAdviceOfTheDrain(@TempDir Path project) throws Exception {
         deployProject(project);
         assertThat(run("node update --availability drain " + node()).err()).contains("stackctl start shop_app");
-        Await.until("the problem is listed", () -> run("status shop").out().contains("fix: "));
+        Await.until("the problem is listed", () -> run("status shop").out().contains("not-replaced shop_app"));
 
         var status = run("status shop");
         assertThat(status.code()).isEqualTo(4);
         assertThat(status.out())
-                .contains("drain", "stackctl start shop_app")
+                .contains("drain")
+                .containsOnlyOnce("stackctl start shop_app")
                 .doesNotContain("crash-loop", "x-progress-deadline", "stackctl restart", "cannot start");
         assertThat(run("status --format json shop").out()).contains("\"crash-loop\"", "\"blocked\"");
 
