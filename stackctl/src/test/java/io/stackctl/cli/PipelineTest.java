@@ -127,7 +127,7 @@ class PipelineTest {
                 StackPhase.ROLLED_BACK,
                 service("web")
                         .task(serving(1))
-                        .progress(new Progress.RolledBack("1 of 2 tasks failed", Samples.START))
+                        .progress(new Progress.RolledBack(CAUSE, Samples.START))
                         .build()));
     }
 
