@@ -340,13 +340,14 @@ public final class DeployWait {
     private void warnAboutIgnoredFailures() {
         Set<TaskId> seen =
                 failures.witnessed().stream().map(found -> found.task().id()).collect(Collectors.toSet());
-        last.stream()
-                .flatMap(status -> status.services().stream())
-                .filter(service -> service.tasks().stream()
-                        .anyMatch(task -> IgnoredFailures.isMarked(task) && seen.contains(task.id())))
-                .forEach(service -> context.printNotice(
-                        "warning: " + service.shortName() + " has failed; " + TaskWarning.IGNORED_FAILURE.text()
-                                + ". Check that with: stackctl logs --tail 20 " + service.name()));
+        for (var service : last.map(StackStatus::services).orElse(List.of())) {
+            service.tasks().stream()
+                    .filter(task -> IgnoredFailures.isMarked(task) && seen.contains(task.id()))
+                    .findFirst()
+                    .ifPresent(task -> context.printNotice("warning: " + service.shortName() + " has failed; "
+                            + TaskWarning.IGNORED_FAILURE.text() + ". Check that with: stackctl logs --tail 20 "
+                            + task.id().value()));
+        }
     }
 
     /**
