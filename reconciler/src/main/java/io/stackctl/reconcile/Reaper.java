@@ -2,6 +2,7 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.FormerAddresses;
@@ -12,13 +13,17 @@ import java.util.Optional;
 
 /** Deletes ended tasks beyond the history limit, then unreferenced objects. */
 final class Reaper implements Stage {
+    /** A shorter history needs its room for the newest task and the failure before it. */
+    private static final int MIN_HISTORY_WITH_BLAMED_TASK = 3;
+
     @Override
     public void run(TickDraft draft) {
         for (var service : draft.services()) {
             int history = draft.state().settings().taskHistory();
             Optional<Task> evidence = RemovedFailure.of(draft, service);
+            Optional<String> blamed = history >= MIN_HISTORY_WITH_BLAMED_TASK ? blamedTask(service) : Optional.empty();
             for (var place : draft.slotIndex(service).places()) {
-                reap(draft, place, history, evidence);
+                reap(draft, place, history, evidence, blamed);
             }
             if (service.removing() && draft.state().tasks().of(service.id()).isEmpty()) {
                 remove(draft, service);
@@ -39,6 +44,13 @@ final class Reaper implements Stage {
         }
     }
 
+    /** The report of a paused rollout advises this task's log, which the restarts would push out within a minute. */
+    private static Optional<String> blamedTask(Service service) {
+        return service.progress() instanceof Progress.Paused paused
+                ? paused.cause().failedTask()
+                : Optional.empty();
+    }
+
     private static void remove(TickDraft draft, Service service) {
         var changes = new ArrayList<Change>(List.of(new Change.RemoveService(service.id())));
         FormerAddresses.record(draft.state(), service).ifPresent(changes::add);
@@ -46,12 +58,16 @@ final class Reaper implements Stage {
     }
 
     /** Always keeps a slot's newest task, because it marks a slot whose restarts are exhausted. */
-    private static void reap(TickDraft draft, Place place, int history, Optional<Task> evidence) {
+    private static void reap(
+            TickDraft draft, Place place, int history, Optional<Task> evidence, Optional<String> blamed) {
         var changes = new ArrayList<Change>();
         int excess = history < 0 ? 0 : place.tasks().size() - Math.max(1, history);
         for (var task : place.tasks()) {
             boolean removable = isReapable(task) && (task.desired() == Desired.REMOVE || task.alive());
-            boolean beyondHistory = excess > 0 && isReapable(task) && !task.equals(place.newest());
+            boolean beyondHistory = excess > 0
+                    && isReapable(task)
+                    && !task.equals(place.newest())
+                    && !blamed.equals(Optional.of(task.id().value()));
             if ((removable || beyondHistory) && !task.equals(evidence.orElse(null))) {
                 changes.add(new Change.RemoveTask(task.key()));
                 excess--;
