@@ -3,6 +3,7 @@ package io.stackctl.report;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
@@ -78,6 +79,12 @@ final class BlamedTasks {
         }
         return of(service)
                 .filter(found -> isFailing(found.task()) && belongsToUndone(found, stack, rollback))
+                .max(BY_AGE);
+    }
+
+    Optional<WitnessedTask> latestFailureOf(ServiceState service, SpecKey spec) {
+        return of(service)
+                .filter(found -> isFailing(found.task()) && found.task().spec().equals(spec))
                 .max(BY_AGE);
     }
 

@@ -1,6 +1,8 @@
 package io.stackctl.report;
 
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
@@ -111,6 +113,10 @@ public final class FailureCauses {
                     .findFirst();
         }
         for (Fault fault : faults) {
+            if (fault instanceof Fault.RolloutStopped(var name, var cause)
+                    && abandonedSpec(service(name)).isPresent()) {
+                return Optional.of(ofRollout(service(name), cause));
+            }
             if (fault instanceof Fault.RolloutStopped(var service, RolloutCause.RollbackRefused refused)) {
                 return Optional.of(FailureCause.withoutTask(
                         Optional.of(service), "cannot roll back: " + String.join("; ", refused.refusals())));
@@ -137,7 +143,7 @@ public final class FailureCauses {
 
     /** Why the service's rollout is paused, is rolling back or was rolled back. */
     public Optional<FailureCause> ofService(ServiceState service) {
-        return recordedCause(service).map(cause -> withRefusals(ofRollout(service, cause), cause));
+        return recordedCause(service).map(cause -> withRefusals(ofUpdate(service, cause), cause));
     }
 
     private static Optional<RolloutCause> recordedCause(ServiceState service) {
@@ -277,7 +283,7 @@ public final class FailureCauses {
 
     private FailureCause cause(Fault fault) {
         return switch (fault) {
-            case Fault.RolloutStopped(var name, var cause) -> ofRollout(service(name), cause);
+            case Fault.RolloutStopped(var name, var cause) -> ofUpdate(service(name), cause);
             case Fault.RevisionUndone undone -> ofUndoneRevision(undone);
             case Fault.TaskEnded(var name, var task) -> TaskFailureSummary.of(task, service(name), facts);
             case Fault.NotRecovered(var name) -> {
@@ -291,6 +297,36 @@ public final class FailureCauses {
                 FailureCause.withoutTask(
                         Optional.empty(), "a service was removed or rolled back before the release finished");
         };
+    }
+
+    /** A rollback that fails replaces the recorded cause with its own, which is not why the release failed. */
+    private FailureCause ofUpdate(ServiceState service, RolloutCause cause) {
+        return abandonedSpec(service)
+                .map(spec -> tasks.latestFailureOf(service, spec)
+                        .map(this::describe)
+                        .orElseGet(() -> FailureCause.withoutTask(
+                                Optional.of(service.name()),
+                                service.shortName() + ": the update failed; " + StoredCauses.UNKNOWN)))
+                .orElseGet(() -> ofRollout(service, cause));
+    }
+
+    /** The release's spec of a service that was rolled back alone, if that rollback has failed too. */
+    private Optional<SpecKey> abandonedSpec(ServiceState state) {
+        Service service = state.service();
+        boolean rollbackFailed = service.progress() instanceof Progress.Paused paused
+                && paused.direction() == Progress.Direction.BACK
+                && isOwnFailure(paused.cause());
+        return facts
+                .history()
+                .flatMap(Stack::current)
+                .filter(revision -> rollbackFailed
+                        && revision.result() != StackRevision.Result.SETTLED
+                        && revision.restores().isEmpty())
+                .stream()
+                .flatMap(revision -> revision.services().values().stream())
+                .filter(key ->
+                        key.service().equals(service.id()) && key.version().compareTo(service.version()) > 0)
+                .findFirst();
     }
 
     private FailureCause ofRollout(ServiceState service, RolloutCause cause) {
