@@ -1,5 +1,6 @@
 package io.stackctl.cli.progress;
 
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
@@ -15,6 +16,7 @@ import io.stackctl.report.ServiceState;
 import io.stackctl.report.SlotView;
 import io.stackctl.report.StackStatus;
 import io.stackctl.schedule.Slots;
+import io.stackctl.spec.Mode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -111,22 +113,43 @@ record RolloutCount(long reached, long total, Progress.Direction direction) {
         }
 
         RolloutCount ofPlan(Effect.TasksReplaced planned) {
-            long total = (long) planned.tasks() + PlannedChanges.maxAddedReplicas(service, expected);
+            long total = (long) planned.tasks() + addedReplicas();
             if (total >= replaceable) {
                 return ofAll();
             }
             return count(slotsWith(task -> hasReachedTarget(task) && (isFinished() || isNew(task))), total);
         }
 
+        /** A failed release that scales down keeps its surplus replicas, so scaling up again does not add those. */
+        private long addedReplicas() {
+            int most = PlannedChanges.maxAddedReplicas(service, expected);
+            if (service.spec().mode() instanceof Mode.Global) {
+                return most;
+            }
+            Set<Slot> existing = slotsWith(task -> !isNew(task) && task.desired() != Desired.REMOVE);
+            return Math.min(
+                    most,
+                    slots.stream().filter(slot -> !existing.contains(slot)).count());
+        }
+
         /** An automatic rollback has no plan that a client sees. It leaves the slots alone that the update did not reach. */
         RolloutCount ofUndo() {
             Set<Slot> untouched = slotsWith(Task::occupiesSlot);
             untouched.removeAll(slotsWith(this::isNew));
-            Set<Slot> restored = slotsWith(task -> hasReachedTarget(task) || (isUp(task) && !isNew(task)));
+            untouched.removeAll(slotsWith(this::awaitsUndo));
+            Set<Slot> restored =
+                    slotsWith(task -> hasReachedTarget(task) || (isUp(task) && !isNew(task) && !awaitsUndo(task)));
             restored.removeAll(untouched);
             return count(
                     restored,
                     replaceable - slots.stream().filter(untouched::contains).count());
+        }
+
+        /** The rollback also replaces what an earlier unfinished release has left. */
+        private boolean awaitsUndo(Task task) {
+            return !isFinished()
+                    && task.occupiesSlot()
+                    && task.version().compareTo(service.service().version()) > 0;
         }
 
         private RolloutCount count(Set<Slot> reached, long total) {
