@@ -13,6 +13,7 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,7 +53,12 @@ public final class IgnoredFailures {
             return false;
         }
         Optional<Release> rollback = Release.of(state, service).filter(release -> hasRestoredSpec(release, service));
-        if (rollback.filter(IgnoredFailures::restoresUnprovenRevision).isPresent()) {
+        boolean unproven = rollback.isPresent()
+                ? restoresUnprovenRevision(rollback.get())
+                : Release.of(state, service)
+                        .filter(release -> hasUnprovenSpec(release, service))
+                        .isPresent();
+        if (unproven) {
             return false;
         }
         boolean inRollback = belongsToRollback(service, ended);
@@ -101,5 +107,20 @@ public final class IgnoredFailures {
                 .flatMap(number -> Rollbacks.revision(release.stack(), number))
                 .filter(target -> target.result() != StackRevision.Result.SETTLED)
                 .isPresent();
+    }
+
+    /** A rollback of the service alone names no revision, so the revisions that had its spec decide. */
+    private static boolean hasUnprovenSpec(Release release, Service service) {
+        ServiceSpec spec = release.cluster().spec(service);
+        List<StackRevision> withSpec = release.stack().revisions().stream()
+                .filter(revision -> Release.key(revision, service.id())
+                        .flatMap(release.cluster().specs()::get)
+                        .filter(earlier -> spec.keepsTasksOf(earlier.withForceUpdate(spec.forceUpdate())))
+                        .isPresent())
+                .toList();
+        return withSpec.stream()
+                        .anyMatch(revision ->
+                                revision.number() < release.revision().number())
+                && withSpec.stream().noneMatch(revision -> revision.result() == StackRevision.Result.SETTLED);
     }
 }

@@ -202,6 +202,20 @@ class OldMigrationTest {
         assertThat(steps.outcome()).isInstanceOf(Verdict.Failed.class);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aServiceRollbackToAMigrationThatNeverSucceededStartsNoDependent(Shape shape) {
+        deploy(shape, "broken:1", "good:1");
+        deploy(shape, "broken:2", "good:1");
+
+        steps.accepted(new OperatorCommand.RollbackService("a", "migrate"));
+        steps.accepted(new OperatorCommand.Wait(60_000));
+
+        assertThat(image(tasks("migrate").getLast())).contains("broken:1");
+        assertThat(serving()).isEmpty();
+        assertThat(tasks("migrate")).noneMatch(IgnoredFailures::isMarked);
+    }
+
     @Test
     void aServerThatIsNotRestartedFailsTheRollback() {
         steps.deploy("migrate good:1 replicas=1 no-restart");
