@@ -87,6 +87,19 @@ class DetachedUpTest {
     }
 
     @Test
+    void theReportSaysWhetherTheContainersHaveStarted() {
+        Path report = file.resolveSibling("report.xml");
+        shows(updating("web", old(1)));
+        assertThat(run("up -d --project --timeout 1s --report junit=" + report).code())
+                .isZero();
+        assertThat(report).content().contains("name=\"web\"", "<failure");
+
+        shows(updating("web", fresh(1, Phase.STARTING)));
+        assertThat(run("up -d --project --report junit=" + report).code()).isZero();
+        assertThat(report).content().contains("name=\"web\"").doesNotContain("<failure");
+    }
+
+    @Test
     void aReplicaOfTheOldVersionIsAwaited() {
         shows(updating("web", fresh(1, Phase.RUNNING), old(2), fresh(2, Phase.PREPARING)));
         assertKeepsWaiting();

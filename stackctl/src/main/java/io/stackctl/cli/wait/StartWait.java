@@ -73,7 +73,8 @@ public final class StartWait {
 
     public void run() throws InterruptedException {
         var sinceStart = Deadline.after(Optional.empty());
-        switch (await()) {
+        Outcome outcome = await();
+        switch (outcome) {
             case Started _ ->
                 printMessage(
                         expected.changed() || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)
@@ -82,6 +83,7 @@ public final class StartWait {
             case GaveUp(String reason) -> warn(reason);
         }
         printer.end();
+        printer.onFinished(outcome instanceof GaveUp(String reason) ? Optional.of(reason) : Optional.empty());
     }
 
     private Outcome await() throws InterruptedException {
@@ -201,5 +203,6 @@ public final class StartWait {
                 .err()
                 .println("\ninterrupted: the rollout of " + awaited.name()
                         + " continues in the cluster. Follow it with: " + awaited.followCommand());
+        printer.onFinished(Optional.of("interrupted"));
     }
 }
