@@ -1,5 +1,6 @@
 package io.stackctl.cli.flags;
 
+import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.FileReference;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A mutable container spec that flags edit. */
@@ -88,7 +90,7 @@ final class ContainerDraft {
                         init,
                         original.command().hooks()),
                 hostnameAndDns.naming(),
-                labels,
+                labels(),
                 mounts(),
                 secrets,
                 configs,
@@ -101,14 +103,25 @@ final class ContainerDraft {
                 original.pull());
     }
 
+    /** Omits the options of a removed tmpfs, which would otherwise restrict placement and apply to a later mount. */
+    private SortedMap<String, String> labels() {
+        var kept = new TreeMap<>(labels);
+        original.mounts().stream()
+                .map(MountSpec::target)
+                .filter(target -> !(mounts.get(target) instanceof MountSpec.Tmpfs))
+                .forEach(target -> kept.remove(LabelSetting.TMPFS_OPTIONS.label(target)));
+        return kept;
+    }
+
     /** Existing mounts keep their order, so that an unrelated edit does not replace tasks. */
     private List<MountSpec> mounts() {
+        var remaining = new TreeMap<>(mounts);
         var ordered = new ArrayList<MountSpec>();
         original.mounts().stream()
                 .map(MountSpec::target)
-                .filter(mounts::containsKey)
-                .forEach(target -> ordered.add(mounts.remove(target)));
-        ordered.addAll(mounts.values());
+                .filter(remaining::containsKey)
+                .forEach(target -> ordered.add(remaining.remove(target)));
+        ordered.addAll(remaining.values());
         return ordered;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.convert.NewService;
+import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Mode;
@@ -109,6 +110,21 @@ class ServiceFlagsTest {
         var next = update(spec, "--mount-rm", "/in", "--mount-add", "source=other,target=/vol");
         assertThat(next.container().mounts()).hasSize(2);
         assertThat(next.container().mounts().toString()).contains("other").doesNotContain("/data");
+    }
+
+    @Test
+    void theOptionsOfATmpfsLastAsLongAsItsPathHasOne() throws FlagException {
+        String label = LabelSetting.TMPFS_OPTIONS.label("/cache");
+        var spec = create("--mount", "type=tmpfs,target=/cache", "--container-label", label + "=uid=33");
+        assertThat(update(spec, "--mount-add", "type=tmpfs,target=/cache,tmpfs-size=1m")
+                        .container()
+                        .labels())
+                .containsEntry(label, "uid=33");
+        assertThat(update(spec, "--mount-rm", "/cache").container().labels()).doesNotContainKey(label);
+        assertThat(update(spec, "--mount-add", "source=cache,target=/cache")
+                        .container()
+                        .labels())
+                .doesNotContainKey(label);
     }
 
     @Test
