@@ -155,8 +155,8 @@ final class KeyEffects {
     }
 
     /**
-     * Reports a key that {@code docker stack} ignores and stackctl applies. The message must end with " is honoured",
-     * because the CLI strips that suffix to build its notes about these keys.
+     * Reports a key that {@code docker stack} ignores and stackctl applies. The related position names the key and its
+     * service, for the CLI's notes about these keys.
      */
     private void noteHonored(String service, ValueReader reader, Yaml.Entry entry) {
         String key = entry.key().name();
@@ -170,6 +170,7 @@ final class KeyEffects {
                                     entry.key().span(),
                                     Code.NOW_HONOURED,
                                     "`" + key + "` of `" + service + "` is honoured")
+                            .withRelated(entry.value().span(), key + " of " + service)
                             .withLabel(
                                     "docker stack ignores it, and it changes the container's isolation; remove it unless the service needs it"));
         }

@@ -295,7 +295,7 @@ final class ComposeInput {
     List<String> honoredKeys() {
         return notes.stream()
                 .filter(note -> note.code() == Code.NOW_HONOURED)
-                .map(note -> note.message().replace("`", "").replaceFirst(" is (honoured|applied)$", "")
+                .map(note -> note.related().getFirst().note()
                         + note.span().map(span -> " (" + span + ")").orElse(""))
                 .toList();
     }
