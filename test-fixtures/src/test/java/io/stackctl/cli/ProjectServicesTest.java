@@ -206,7 +206,7 @@ class ProjectServicesTest {
                 + variables.remove("COMPOSE_FILE");
 
         assertThat(run(0, options + " --name old web migrate").err())
-                .contains("names app:2", "stackctl " + options + " --name old --build web migrate");
+                .contains("names app:2", "stackctl " + options + " --name old --build web COMMAND");
         assertThat(container("old").image()).isEqualTo("app:1");
 
         run(0, options + " --name new --build web migrate");
