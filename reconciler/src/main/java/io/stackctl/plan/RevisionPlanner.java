@@ -46,6 +46,7 @@ final class RevisionPlanner {
     private final Instant now;
     private final TreeSet<String> keptVolumes = new TreeSet<>();
     private final List<String> keptRepairs = new ArrayList<>();
+    private final List<SpecKey> keptRepairSpecs = new ArrayList<>();
     private final List<ServiceSpec> requestedSpecs = new ArrayList<>();
 
     /**
@@ -108,6 +109,7 @@ final class RevisionPlanner {
     /** Records the service's current spec in the restored revision, whose message then says so. */
     void keepRepair(Service live, long revision) {
         draft.services.put(draft.shortName(live.name()), live.spec());
+        keptRepairSpecs.add(live.spec());
         keptRepairs.add("service %s keeps its update from revision %d, because it was failing before"
                 .formatted(live.name(), revision));
     }
@@ -283,11 +285,10 @@ final class RevisionPlanner {
                 to == from ? List.of() : DataLosses.of(draft)));
     }
 
-    /** The networks of the old revision, and networks that have since replaced them under the same name. */
+    /** The networks of the old revision and of kept repairs, and networks that have since replaced them under the same name. */
     private List<NetworkId> networks(StackRevision target) {
         var used = new TreeSet<String>();
-        target.services()
-                .values()
+        Stream.concat(target.services().values().stream(), keptRepairSpecs.stream())
                 .forEach(key -> state.spec(key).networks().forEach(attachment -> used.add(attachment.network())));
         return Owners.networks(state)
                 .filter(network -> draft.owns(network.stack()))

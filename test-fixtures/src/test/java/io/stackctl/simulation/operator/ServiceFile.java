@@ -81,6 +81,9 @@ public final class ServiceFile {
     public boolean defaultDeadline;
     public boolean ownSecret;
     public boolean externals;
+    /** Whether it also joins a second network, which its stack declares only while a service joins it. */
+    public boolean backend;
+
     public boolean reserves;
     public boolean startFirst;
     public boolean rollsBack;
@@ -133,6 +136,7 @@ public final class ServiceFile {
         copy.defaultDeadline = defaultDeadline;
         copy.ownSecret = ownSecret;
         copy.externals = externals;
+        copy.backend = backend;
         copy.reserves = reserves;
         copy.startFirst = startFirst;
         copy.rollsBack = rollsBack;
@@ -168,6 +172,9 @@ public final class ServiceFile {
         }
         if (externals) {
             builder.on(EXTERNAL_NETWORK).config(file(EXTERNAL_CONFIG));
+        }
+        if (backend) {
+            builder.on(stack + "_backend");
         }
         if (port != 0) {
             builder.published(80, Optional.of(port));

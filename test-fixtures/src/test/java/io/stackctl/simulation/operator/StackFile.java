@@ -32,7 +32,9 @@ public record StackFile(String stack, SortedMap<String, ServiceFile> services, i
         var spec = new StackSpec(
                 stack,
                 specs,
-                List.of(network()),
+                services.values().stream().anyMatch(service -> service.backend)
+                        ? List.of(network(), network("backend"))
+                        : List.of(network()),
                 hasSecret()
                         ? List.of(new SecretSpec(secret(), labels(), Optional.empty(), Optional.empty()))
                         : List.of(),
@@ -62,8 +64,12 @@ public record StackFile(String stack, SortedMap<String, ServiceFile> services, i
     }
 
     NetworkSpec network() {
+        return network("default");
+    }
+
+    private NetworkSpec network(String name) {
         return new NetworkSpec(
-                stack + "_default", "overlay", Immutable.emptyMap(), internal, false, labels(), List.of());
+                stack + "_" + name, "overlay", Immutable.emptyMap(), internal, false, labels(), List.of());
     }
 
     boolean hasSecret() {

@@ -122,6 +122,18 @@ class DependencyRepairTest {
     }
 
     @Test
+    void theRestoredRevisionRetainsANetworkThatTheKeptRepairAdded() {
+        breakDatabase("broken:2");
+
+        steps.deploy(db("good:3") + " backend", "web good:11 depends_on=db pre-deploy=broken");
+
+        assertRepairIsKept();
+        assertThat(revision().networks())
+                .map(id -> world.state.networks().get(id).orElseThrow().name())
+                .containsExactlyInAnyOrder("a_default", "a_backend");
+    }
+
+    @Test
     void aCommandThatTimesOutKeepsTheRepair() {
         breakDatabase("broken:2");
 

@@ -55,6 +55,7 @@ final class ReleaseSteps {
             case "no-restart" -> service.noRestart = true;
             case "default-deadline" -> service.defaultDeadline = true;
             case "secret" -> service.ownSecret = true;
+            case "backend" -> service.backend = true;
             case "externals" -> service.externals = true;
             case "volume" -> service.volumes.add(option[1]);
             case "external" -> service.external.add(option[1]);
