@@ -58,7 +58,9 @@ public final class IgnoredFailures {
                 : Release.of(state, service)
                         .filter(release -> hasUnprovenSpec(release, service))
                         .isPresent();
-        if (unproven) {
+        if (unproven
+                || rollback.filter(release -> Rollbacks.returnsToNewestDeploy(release.stack()))
+                        .isPresent()) {
             return false;
         }
         boolean inRollback = belongsToRollback(service, ended);

@@ -10,7 +10,9 @@ import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.release.Release;
 import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.spec.ServiceSpec;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Recognizes the rollbacks in a stack's history, and the manual updates that a rollback undoes first. */
@@ -72,6 +74,40 @@ public final class Rollbacks {
         // An interrupted rollback stands in for its target once the history has dropped that.
         return target(stack, unsettled.get())
                 .map(number -> revision(stack, number).orElse(unsettled.get()).number());
+    }
+
+    /**
+     * Whether the current revision rolls forward: it restores the newest deploy, and only rollbacks came in between. False
+     * if the history no longer shows that.
+     */
+    public static boolean returnsToNewestDeploy(Stack stack) {
+        Optional<StackRevision> current = stack.current();
+        Optional<StackRevision> deploy = current.flatMap(revision -> originalDeploy(stack, revision));
+        if (current.isEmpty() || deploy.isEmpty()) {
+            return false;
+        }
+        long first = deploy.get().number() + 1;
+        List<Optional<StackRevision>> sources = LongStream.range(
+                        first, current.get().number())
+                .mapToObj(number -> revision(stack, number)
+                        .filter(between -> between.restores().isPresent())
+                        .flatMap(between -> originalDeploy(stack, between)))
+                .toList();
+        return sources.stream().allMatch(Optional::isPresent)
+                && sources.stream()
+                        .flatMap(Optional::stream)
+                        .anyMatch(source -> source.number() < deploy.get().number());
+    }
+
+    /** Follows rollbacks to the revision that introduced what they restore. */
+    private static Optional<StackRevision> originalDeploy(Stack stack, StackRevision revision) {
+        if (revision.restores().isEmpty()) {
+            return Optional.of(revision);
+        }
+        return revision.restores()
+                .filter(number -> number < revision.number())
+                .flatMap(number -> revision(stack, number))
+                .flatMap(restored -> originalDeploy(stack, restored));
     }
 
     private static boolean neverSettled(StackRevision revision) {

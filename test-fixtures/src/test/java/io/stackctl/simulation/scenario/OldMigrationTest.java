@@ -216,6 +216,40 @@ class OldMigrationTest {
         assertThat(tasks("migrate")).noneMatch(IgnoredFailures::isMarked);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aFailedMigrationCountsInARollbackToTheNewestDeploy(Shape shape) {
+        rollBackSecondRelease(shape);
+        steps.outcome();
+
+        steps.accepted(new OperatorCommand.Rollback("a", 2));
+        failMigration("good:2");
+
+        Verdict verdict = steps.outcome();
+        assertThat(tasks("migrate"))
+                .filteredOn(task -> image(task).contains("good:2"))
+                .noneMatch(IgnoredFailures::isMarked);
+        boolean retried = shape == Shape.PROJECT_JOB || shape == Shape.STACK_JOB;
+        assertThat(tasks("migrate").getLast().phase()).isEqualTo(retried ? Phase.COMPLETE : Phase.FAILED);
+        assertThat(verdict).isInstanceOf(retried ? Verdict.Converged.class : Verdict.Failed.class);
+    }
+
+    @Test
+    void aRollbackToALaterRevisionConvergesWhileTheSchemaIsStillAheadOfIt() {
+        for (String image : List.of("good:0", "good:1", "good:2")) {
+            deploy(Shape.PROJECT_SERVICE, image, image);
+        }
+        steps.accepted(new OperatorCommand.Rollback("a", 1));
+        failMigration("good:0");
+        steps.outcome();
+
+        steps.accepted(new OperatorCommand.Rollback("a", 2));
+        refuseSchema();
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
+        assertOldVersionServes();
+    }
+
     @Test
     void aServerThatIsNotRestartedFailsTheRollback() {
         steps.deploy("migrate good:1 replicas=1 no-restart");
@@ -275,22 +309,26 @@ class OldMigrationTest {
                 .isInstanceOf(ServiceVerdict.Idle.class);
     }
 
-    /** Fails the next run of the first release's migration as soon as its process exists. */
     private void refuseSchema() {
-        for (int i = 0; i < 2_000 && runningOldMigration().isEmpty(); i++) {
+        failMigration("good:1");
+    }
+
+    /** Fails the next run of the migration with that image as soon as its process exists. */
+    private void failMigration(String image) {
+        for (int i = 0; i < 2_000 && runningMigration(image).isEmpty(); i++) {
             world.settle(Duration.ofMillis(100));
         }
-        Task task = runningOldMigration().orElseThrow();
+        Task task = runningMigration(image).orElseThrow();
         var agent = Objects.requireNonNull(world.agents.get(task.node().orElseThrow()));
         Objects.requireNonNull(agent.containers.get(task.key())).phase = Phase.FAILED;
         world.leader.report(agent.node(), task.key(), Phase.FAILED);
         world.settle(Duration.ofMillis(100));
     }
 
-    private Optional<Task> runningOldMigration() {
+    private Optional<Task> runningMigration(String image) {
         return tasks("migrate").stream()
                 .filter(task ->
-                        task.alive() && task.phase().started() && image(task).contains("good:1"))
+                        task.alive() && task.phase().started() && image(task).contains(image))
                 .findFirst();
     }
 
