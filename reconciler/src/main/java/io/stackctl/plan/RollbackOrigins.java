@@ -22,11 +22,12 @@ final class RollbackOrigins {
                 .findFirst();
     }
 
-    /** A health check's output is left out, because it may contain secrets. */
+    /** The output of a health check or lifecycle hook is left out, because it may contain secrets. */
     private static Optional<String> failure(Task task) {
         return task.status()
                 .typedError()
                 .map(error -> error instanceof TaskError.Unhealthy ? "unhealthy" : error.summary())
+                .map(TaskError::redactProbeOutput)
                 .or(() -> task.status().activity().failedCheck().map(_ -> "its health check did not pass"))
                 .or(() -> task.status().exitCode().map(code -> "exit " + code))
                 .or(() -> task.waiting().filter(_ -> task.attempts().early() == 0));

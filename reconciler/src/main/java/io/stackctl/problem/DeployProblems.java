@@ -178,9 +178,9 @@ final class DeployProblems {
                 .orElse("service " + service.name());
     }
 
-    /** The cause, and what its service serves now. A health check's output is left out, because it may be secret. */
+    /** The cause, and what its service serves now. A check's or hook's output is left out, because it may be secret. */
     private static String describe(ReleaseFacts facts, FailureCause cause) {
-        return cause.summary()
+        return cause.summaryWithoutOutput()
                 + ReleaseReport.of(facts).serving().stream()
                         .filter(replicas -> cause.service().equals(Optional.of(replicas.service())))
                         .findFirst()

@@ -1,6 +1,7 @@
 package io.stackctl.report;
 
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskError;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,11 @@ import java.util.Optional;
 public record FailureCause(Optional<String> service, String summary, Optional<Task> task, List<String> checkOutput) {
     public FailureCause {
         checkOutput = List.copyOf(checkOutput);
+    }
+
+    /** For history, notifications and annotations. The summary can quote a lifecycle hook's output, which may be secret. */
+    public String summaryWithoutOutput() {
+        return TaskError.redactProbeOutput(summary);
     }
 
     FailureCause followedBy(String text) {

@@ -175,6 +175,32 @@ class PipelineTest {
                 .allMatch(line -> line.matches(" +\\| Error: .*"));
     }
 
+    @Test
+    void aHooksOutputReachesTheTerminalButNoAnnotation() {
+        var failed = task(2, Phase.FAILED)
+                .desired(Desired.SHUTDOWN)
+                .failed("post_start hook 1 exited with code 3: password=hunter2", 137, Duration.ofSeconds(1));
+        cluster.states.add(status(
+                101,
+                StackPhase.ROLLING,
+                service("web").task(serving(1)).task(failed).build()));
+        cluster.states.add(status(
+                105,
+                StackPhase.ROLLED_BACK,
+                service("web")
+                        .task(serving(1))
+                        .progress(new Progress.RolledBack(CAUSE, Samples.START))
+                        .build()));
+
+        var run = CommandRun.inWorkflow(cluster, "deploy", "-c", file.toString(), "demo");
+
+        assertThat(run.err()).contains("password=hunter2");
+        assertThat(run.err().lines().filter(line -> line.startsWith("::error")))
+                .hasSize(2)
+                .allMatch(line -> line.contains("post_start hook 1 exited with code 3"))
+                .noneMatch(line -> line.contains("hunter2"));
+    }
+
     private static int indexOf(List<String> lines, String start) {
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).startsWith(start)) {

@@ -34,6 +34,10 @@ final class LegacyTaskText {
     /** Where a quoted health check failure begins. A bare "unhealthy" may be the name of a service or an image. */
     private static final Pattern PROBE_FAILURE = pattern(STOPPED_UNHEALTHY + "|(?<= failed to start: )unhealthy: ");
 
+    /** The words that precede a lifecycle hook's output. Agents of every version report this error only as text. */
+    private static final Pattern HOOK_FAILURE =
+            pattern("(?:pre_start|post_start|pre_stop) hook \\d+ exited with code -?\\d+(?=: )");
+
     private LegacyTaskText() {}
 
     static WaitReason waitReason(String text) {
@@ -130,6 +134,11 @@ final class LegacyTaskText {
     static String withoutProbeOutput(String text) {
         Matcher failure = PROBE_FAILURE.matcher(text);
         return failure.find() ? text.substring(0, failure.start()) + "unhealthy" : text;
+    }
+
+    static String withoutHookOutput(String text) {
+        Matcher failure = HOOK_FAILURE.matcher(text);
+        return failure.find() ? text.substring(0, failure.end()) : text;
     }
 
     private static Pattern pattern(String regex) {

@@ -74,9 +74,9 @@ public sealed interface TaskError {
         return maxTextLength - (text().length() - detail().length());
     }
 
-    /** Removes a health check's output, which may contain secrets, from a message that quotes a task's error. */
+    /** Removes the output of a health check or lifecycle hook, which may contain secrets, from a message that quotes a task's error. */
     static String redactProbeOutput(String message) {
-        return LegacyTaskText.withoutProbeOutput(message);
+        return LegacyTaskText.withoutProbeOutput(LegacyTaskText.withoutHookOutput(message));
     }
 
     private static String join(String start, String detail) {

@@ -123,6 +123,20 @@ class LegacyReasonsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"9,", "12,", "13, exit 3"})
+    void theFailureOfARollbacksTaskIsDroppedBelowFormat13(int format, String kept) throws DecodeException {
+        var origin = new RevisionOrigin.AutomaticRollback(Optional.of("t1"), Optional.of("exit 3"));
+        var stored = StackCodec.toMessage(records.next(StackRevision.class)).toBuilder()
+                .setOrigin(StackCodec.originToMessage(origin))
+                .build();
+
+        StackRevision read = StackCodec.fromMessage(FieldFormats.withoutNewerReasons(stored, format));
+
+        assertThat(read.origin())
+                .isEqualTo(new RevisionOrigin.AutomaticRollback(Optional.of("t1"), Optional.ofNullable(kept)));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "FAILED_PRECONDITION, update out of sequence: service web was changed, PROBLEM_KIND_OUT_OF_SEQUENCE",
         "ALREADY_EXISTS, network with name front already exists, PROBLEM_KIND_NETWORK_EXISTS",

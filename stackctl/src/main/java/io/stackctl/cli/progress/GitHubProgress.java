@@ -2,6 +2,7 @@ package io.stackctl.cli.progress;
 
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.ci.WorkflowCommands;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.report.WaitAdvice;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +63,11 @@ final class GitHubProgress implements ProgressPrinter {
     public void showFailure(ProgressEvent failure, List<String> log, Instant now) {
         closeGroup();
         String title = failure.service().isEmpty() ? subject : subject + "/" + failure.service();
-        commands.annotate("error", Optional.ofNullable(locations.get(failure.service())), title, failure.text());
+        commands.annotate(
+                "error",
+                Optional.ofNullable(locations.get(failure.service())),
+                title,
+                TaskError.redactProbeOutput(failure.text()));
         commands.group(title + ": " + failure.text());
         commands.verbatim(log);
         commands.endGroup();

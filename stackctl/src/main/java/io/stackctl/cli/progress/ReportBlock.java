@@ -8,6 +8,7 @@ import io.stackctl.report.ServingReplicas;
 import io.stackctl.report.TaskDescriptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Renders a report as the indented lines below a headline. */
 public final class ReportBlock {
@@ -31,28 +32,24 @@ public final class ReportBlock {
                 report.cause()
                         .map(cause -> quoted(cause.checkOutput().isEmpty() ? log : cause.checkOutput()))
                         .orElse(List.of()),
-                report.waits());
+                report.waits(),
+                FailureCause::summary);
     }
 
     /** Leaves out what containers have written, and the waits, which can quote a health check's output. */
     public static List<String> withoutOutput(ReleaseReport report) {
-        return render(report, List.of(), List.of());
+        return render(report, List.of(), List.of(), FailureCause::summaryWithoutOutput);
     }
 
-    private static List<String> render(ReleaseReport report, List<String> quoted, List<String> waits) {
+    private static List<String> render(
+            ReleaseReport report, List<String> quoted, List<String> waits, Function<FailureCause, String> summary) {
         var cause = new ArrayList<String>();
-        report.cause().map(FailureCause::summary).ifPresent(cause::add);
+        report.cause().map(summary).ifPresent(cause::add);
         cause.addAll(quoted);
         var lines = new ArrayList<String>();
         add(lines, "Cause:", cause);
-        add(
-                lines,
-                "Also:",
-                limited(report.otherCauses().stream().map(FailureCause::summary).toList()));
-        add(
-                lines,
-                "Rollback:",
-                report.rollbackFailure().map(FailureCause::summary).stream().toList());
+        add(lines, "Also:", limited(report.otherCauses().stream().map(summary).toList()));
+        add(lines, "Rollback:", report.rollbackFailure().map(summary).stream().toList());
         add(lines, "Waiting:", limited(waits));
         add(lines, "Serving:", serving(report.serving()));
         add(lines, "Note:", report.notes());
