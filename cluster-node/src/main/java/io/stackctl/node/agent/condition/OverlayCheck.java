@@ -65,7 +65,9 @@ public final class OverlayCheck implements ConditionCheck {
         }
         return Optional.of(
                 "other nodes do not respond on the overlay network, although their daemons do; open UDP port "
-                        + network.get().port() + " between all nodes");
+                        + network.get().port()
+                        + " between all nodes. If it is open, a network interface may write bad checksums; "
+                        + "run `stackctl doctor` on a manager for the remedy");
     }
 
     /** The next nodes in address order, so that each node is probed by about one other. */

@@ -3,6 +3,7 @@ package io.stackctl.node.agent.condition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.Transit;
 import java.io.IOException;
@@ -51,6 +52,15 @@ class OverlayCheckTest {
 
         assertThat(check.problem().orElseThrow()).contains("open UDP port 4789");
         assertThat(probed).hasSize(ConditionLimits.OVERLAY_NEIGHBORS);
+    }
+
+    @Test
+    void theAdviceAlsoCoversAnOpenPortWithBadChecksums() throws IOException {
+        join(2);
+
+        assertThat(check.problem().orElseThrow())
+                .contains("stackctl doctor", "checksums")
+                .hasSizeLessThanOrEqualTo(NodeCondition.MAX_MESSAGE_LENGTH);
     }
 
     @Test
