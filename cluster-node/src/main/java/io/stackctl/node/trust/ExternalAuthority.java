@@ -2,8 +2,11 @@ package io.stackctl.node.trust;
 
 import io.stackctl.cluster.Trust;
 import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -169,6 +172,10 @@ public final class ExternalAuthority implements Issuer {
         for (var external : urls) {
             try {
                 return requestCertificate(external.url(), body);
+            } catch (SocketException | SocketTimeoutException | UnknownHostException unreachable) {
+                // A proxy that is set for webhooks may not reach a CA that managers reach directly.
+                reasons.add(external.url() + ": " + unreachable.getMessage()
+                        + " (managers connect to an external CA directly, and do not use HTTPS_PROXY)");
             } catch (IOException | TrustException | JacksonException failure) {
                 reasons.add(external.url() + ": " + failure.getMessage());
             }

@@ -120,6 +120,19 @@ class ExternalAuthorityTest {
     }
 
     @Test
+    void onlyAFailedConnectionMentionsThatNoProxyIsUsed() throws Exception {
+        SigningRequest request = SigningRequest.create();
+        responses = _ -> {
+            throw new TrustException("not today");
+        };
+        assertThatThrownBy(() -> issue(authority(url), request)).hasMessageNotContaining("HTTPS_PROXY");
+
+        server.stop(0);
+
+        assertThatThrownBy(() -> issue(authority(url), request)).hasMessageContaining("do not use HTTPS_PROXY");
+    }
+
+    @Test
     void whatIsNotWhatWasRequestedIsNotTrusted() throws Exception {
         var request = SigningRequest.create();
         var unknown = Authority.create(now);

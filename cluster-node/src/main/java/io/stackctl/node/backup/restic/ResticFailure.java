@@ -41,6 +41,9 @@ public final class ResticFailure extends IOException {
         DAMAGED(
                 "ciphertext verification failed|wrong data returned|invalid data returned|hash does not match|not found in (repository|index)|[Uu]nknown blob|<data/.*(no such file|does not exist|too short)",
                 "the repository is damaged; see `stackctl backup verify`"),
+        UNREACHABLE(
+                "dial tcp",
+                "check the storage and the connection to it; a proxy is used only if the repository's --credentials-file sets HTTPS_PROXY or HTTP_PROXY"),
         OTHER("", "check the storage, its credentials and the connection to it");
 
         private final Pattern pattern;

@@ -137,6 +137,14 @@ class RemoteResticTest {
     }
 
     @Test
+    void aFailedConnectionSaysWhereTheProxyIsSet() {
+        server.stop(0);
+
+        assertThatThrownBy(() -> Restic.prepare(access, true))
+                .hasMessageContainingAll("connection refused", "HTTPS_PROXY", "--credentials-file");
+    }
+
+    @Test
     void aFinalErrorAnnouncesNoRetryAndAnUnknownCaNamesTheOption() {
         var errors =
                 "Save(<data/1>) returned error, retrying after 1.5s: x509: certificate signed by unknown authority";
