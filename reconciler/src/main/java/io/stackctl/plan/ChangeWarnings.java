@@ -35,6 +35,7 @@ final class ChangeWarnings {
         warnings.addAll(VirtualIpWarnings.givenUp(draft));
         warnings.addAll(PlacementWarnings.of(draft, after));
         warnings.addAll(ColocationCheck.warnings(draft, after));
+        warnings.addAll(ColocationWarnings.of(draft, after));
         warnings.addAll(OtherStacks.warnings(draft));
         warnings.addAll(VolumeSharing.warnings(draft, after));
         warnings.addAll(ServiceWarnings.ignoredReplicas(draft));
