@@ -14,6 +14,7 @@ import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.TaskWaits;
 import io.stackctl.rollout.RestartRules;
+import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
 import java.time.Duration;
@@ -206,7 +207,7 @@ public final class TaskRows {
                 .put("Node", task.node().map(this::node).orElse(""))
                 .put("DesiredState", Cells.capitalize(task.desired()))
                 .put("CurrentState", state(task))
-                .put("Error", error(task, entry.service().tasks()))
+                .put("Error", error(entry))
                 .put("Ports", PortsCell.ofTask(task.status().hostPorts()))
                 .put("Warnings", Cells.oneLine(warningText(entry)))
                 .row();
@@ -265,15 +266,46 @@ public final class TaskRows {
     }
 
     /** Formats the ERROR cell. It is never truncated, because a partial error message is useless. */
-    private String error(Task task, List<Task> serviceTasks) {
+    private String error(NamedTask entry) {
+        Task task = entry.task();
         if (task.awaitsNextRun(options.now())) {
             return "\"next run in " + Durations.brief(Duration.between(options.now(), task.notBefore())) + "\"";
         }
         return task.status()
                 .error()
                 .or(() -> task.alive() ? task.waiting() : Optional.empty())
-                .or(() -> TaskWaits.reason(task, serviceTasks, options.now()))
+                .or(() -> TaskWaits.reason(task, entry.service().tasks(), options.now()))
+                .or(() -> unmetHostname(entry))
                 .map(error -> "\"" + Cells.oneLine(error) + "\"")
                 .orElse("");
+    }
+
+    /**
+     * Explains a task that was stopped because its host was renamed. The state does not record why a task was stopped,
+     * so only the last task of a slot gets this reason.
+     */
+    private Optional<String> unmetHostname(NamedTask entry) {
+        Task task = entry.task();
+        if (task.phase() != Phase.SHUTDOWN) {
+            return Optional.empty();
+        }
+        return task.node()
+                .flatMap(id -> Optional.ofNullable(nodes.get(id)))
+                .filter(node -> !node.description().hostname().isEmpty())
+                .flatMap(node -> spec(entry).placement().constraints().stream()
+                        .filter(constraint -> constraint.key().equalsIgnoreCase("node.hostname"))
+                        .filter(entry.service().spec().placement().constraints()::contains)
+                        .filter(constraint -> !Constraints.matches(constraint, node))
+                        .findFirst()
+                        .map(constraint -> "its node is now named "
+                                + node.description().hostname() + ", which does not meet the constraint " + constraint))
+                .filter(_ -> isLastOfItsSlot(entry));
+    }
+
+    private static boolean isLastOfItsSlot(NamedTask entry) {
+        Task task = entry.task();
+        return entry.service().tasks().stream()
+                .noneMatch(other -> other.slot().equals(task.slot())
+                        && other.creationOrder().compareTo(task.creationOrder()) > 0);
     }
 }

@@ -266,6 +266,7 @@ final class Leadership {
             }
             case Message.SessionStarted(var node, var session, var description, var address, boolean hostShutdown) -> {
                 liveness.sessionStarted(node, session, clock.now());
+                HostRenames.notice(iteration.draft(), node, description).ifPresent(LOG::warn);
                 iteration.add(
                         "node joined",
                         NodeReports.sessionStarted(iteration.draft(), node, description, address, clock.now()));
@@ -276,10 +277,12 @@ final class Leadership {
                 iteration.add(
                         "node " + node + " is shutting down",
                         NodeReports.hostShutdown(iteration.draft(), node, true, clock.now()));
-            case Message.DescriptionReported(var node, var description) ->
+            case Message.DescriptionReported(var node, var description) -> {
+                HostRenames.notice(iteration.draft(), node, description).ifPresent(LOG::warn);
                 iteration.add(
                         "node changed",
                         NodeReports.descriptionReported(iteration.draft(), node, description, clock.now()));
+            }
             case Message.ConditionsReported(var node, var report) ->
                 iteration.add(
                         "node conditions",
