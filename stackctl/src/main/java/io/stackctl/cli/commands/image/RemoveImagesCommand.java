@@ -49,6 +49,10 @@ public final class RemoveImagesCommand implements Callable<Integer> {
                     }
                     if (failure.reason() == Reason.REFUSED || !force) {
                         errors.add(String.valueOf(failure.getMessage()));
+                    } else {
+                        // As in Docker, --force changes only the exit code. The message may say that --stack is
+                        // missing.
+                        context.printNotice("warning: " + failure.getMessage());
                     }
                 }
             }
