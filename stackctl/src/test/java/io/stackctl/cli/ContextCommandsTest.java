@@ -65,6 +65,23 @@ class ContextCommandsTest {
     }
 
     @Test
+    void showWarnsOnlyWhileTheHostVariableDecidesWhereCommandsGo() {
+        create();
+        var host = Map.of("STACKCTL_HOST", "unix:///h.sock");
+        var both = Map.of("STACKCTL_HOST", "unix:///h.sock", "STACKCTL_CONTEXT", "production");
+
+        var shown = run(host, "context", "show");
+        assertThat(shown.code()).isZero();
+        assertThat(shown.out()).isEqualTo("default\n");
+        assertThat(shown.err()).contains("STACKCTL_HOST environment variable overrides the active context");
+
+        assertThat(run("context show").err()).isEmpty();
+        assertThat(run(both, "context", "show").err()).isEmpty();
+        assertThat(run(host, "--context", "default", "context", "show").err()).isEmpty();
+        assertThat(run(host, "-H", "unix:///f.sock", "context", "show").err()).isEmpty();
+    }
+
+    @Test
     void theyAreListedAndInspected() {
         create();
         assertThat(run("context use production").code()).isZero();

@@ -40,6 +40,19 @@ public final class ShowContextCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         context.printLine(currentName(context));
+        if (followsHostVariable()) {
+            context.printNotice(
+                    "Warning: " + GlobalOptions.HOST_VARIABLE
+                            + " environment variable overrides the active context. Commands go to that host until you unset it.");
+        }
         return ExitCode.SUCCESS.number();
+    }
+
+    private boolean followsHostVariable() {
+        var environment = context.environment();
+        return context.globals().context.isEmpty()
+                && context.globals().host.isEmpty()
+                && environment.getOrDefault(GlobalOptions.CONTEXT_VARIABLE, "").isEmpty()
+                && !environment.getOrDefault(GlobalOptions.HOST_VARIABLE, "").isEmpty();
     }
 }
