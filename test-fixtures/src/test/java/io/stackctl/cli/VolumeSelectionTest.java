@@ -2,6 +2,9 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.node.agent.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,6 +107,22 @@ class VolumeSelectionTest {
         good("rm --volumes --yes shop");
 
         assertThat(volumes.byName).containsOnlyKeys("archive");
+    }
+
+    @Test
+    void theDataOnARemovedNodeIsNotReportedAsDeleted() {
+        var removedNode = new NodeId("k3v9q0c7x1m5t8w2b6n4z7h1d");
+        cluster.commitElsewhere(new Change.PutVolume(LocalVolume.named("shop_data")
+                .with(removedNode, LocalVolume.Copy.CURRENT)
+                .ownedBy("shop")));
+
+        assertThat(refused("rm --volumes shop"))
+                .contains("shop_data on a removed node")
+                .doesNotContain(removedNode.value());
+        assertThat(good("rm --volumes --yes shop").out())
+                .contains("Removing volume shop_data on a removed node", "any data stays on that host")
+                .doesNotContain(removedNode.value());
+        assertThat(cluster.state().volumes().isEmpty()).isTrue();
     }
 
     @Test

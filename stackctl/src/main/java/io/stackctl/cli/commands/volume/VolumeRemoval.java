@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
 
 /** A list of volume copies to delete. */
 public final class VolumeRemoval {
+    private static final String REMOVED_NODE =
+            "a removed node (only the cluster's record is deleted; any data stays on that host)";
+
     private final CommandContext context;
     private final ClusterClient client;
     private final List<Entry> entries = new ArrayList<>();
@@ -63,9 +66,17 @@ public final class VolumeRemoval {
                 .map(copy -> ", and its standby on " + copy.hostname())
                 .orElse("");
         for (var copy : copies) {
-            var description = VolumeRows.describe(volume.name(), copy) + (copy.isCurrent() ? standby : "");
-            entries.add(new Entry(volume.name(), volume.stack(), copy, description));
+            var description = isOnRemovedNode(copy)
+                    ? volume.name() + " on " + REMOVED_NODE
+                    : VolumeRows.describe(volume.name(), copy);
+            entries.add(
+                    new Entry(volume.name(), volume.stack(), copy, description + (copy.isCurrent() ? standby : "")));
         }
+    }
+
+    /** The cluster does not keep the host name of a removed node, so the manager sends the node's ID in its place. */
+    private static boolean isOnRemovedNode(VolumeState.Copy copy) {
+        return !copy.responded() && copy.hostname().equals(copy.nodeId());
     }
 
     /** Returns the stacks that own the selected volumes. */
@@ -90,8 +101,9 @@ public final class VolumeRemoval {
     public void runAfterStackRemoval() throws CommandException, InterruptedException {
         var errors = new ArrayList<String>();
         for (var entry : entries) {
-            context.printLine(
-                    "Removing volume " + entry.volume() + " on " + entry.copy().hostname());
+            var place =
+                    isOnRemovedNode(entry.copy()) ? REMOVED_NODE : entry.copy().hostname();
+            context.printLine("Removing volume " + entry.volume() + " on " + place);
             remove(entry).ifPresent(errors::add);
         }
         failOnErrors(errors);
