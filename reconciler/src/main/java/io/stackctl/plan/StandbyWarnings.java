@@ -39,9 +39,13 @@ final class StandbyWarnings {
             group.whyNotAutomatic()
                     .ifPresent(
                             cause -> texts.add("volume " + group.name() + " cannot fail over automatically: " + cause));
-            if (after.nodes().values().filter(node -> allows(group, node)).count() < 2) {
-                texts.add("volume " + group.name()
-                        + " has no standby until two upgraded nodes satisfy the placement constraints of its services");
+            List<Node> allowed =
+                    after.nodes().values().filter(node -> allows(group, node)).toList();
+            if (allowed.stream().filter(StandbyWarnings::supportsStandbys).count() < 2) {
+                String nodes =
+                        allowed.stream().allMatch(StandbyWarnings::supportsStandbys) ? "nodes" : "upgraded nodes";
+                texts.add("volume " + group.name() + " has no standby until two " + nodes
+                        + " satisfy the placement constraints of its services");
             }
             group.members().stream()
                     .filter(member -> changed.contains(member.key()))
@@ -67,11 +71,14 @@ final class StandbyWarnings {
                         : "Without a lease, an isolated node may keep writing to the old copy");
     }
 
+    private static boolean supportsStandbys(Node node) {
+        return Feature.STANDBYS.existsIn(node.description().maxLogFormat());
+    }
+
     private static boolean allows(StandbyGroup group, Node node) {
-        return Feature.STANDBYS.existsIn(node.description().maxLogFormat())
-                && group.members().stream()
-                        .allMatch(member ->
-                                Constraints.allowed(member.spec().placement()).test(node));
+        return group.members().stream()
+                .allMatch(
+                        member -> Constraints.allowed(member.spec().placement()).test(node));
     }
 
     private static void addLimits(ServiceSpec spec, List<String> texts) {

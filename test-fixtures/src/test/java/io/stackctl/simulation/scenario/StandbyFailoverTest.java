@@ -713,6 +713,17 @@ class StandbyFailoverTest {
         assertThat(rollbackWarnings()).singleElement().asString().contains("a_data is copied to a standby");
     }
 
+    @Test
+    void aClusterWithOneCurrentNodeIsNotToldToUpgrade() {
+        steps = new ReleaseSteps(OperatorScenario.ofNodes(1));
+        var deploy = ReleaseSteps.deploy(ReleaseSteps.file("a", MANUAL), 0);
+
+        var planned = (Planned.Accepted) steps.scenario.operator.handlers.preview(deploy);
+
+        assertThat(planned.plan().warnings())
+                .anyMatch(warning -> warning.contains("a_data has no standby until two nodes satisfy"));
+    }
+
     private List<String> rollbackWarnings() {
         var context = new PlanContext(steps.world.now, steps.world.leader::newId, "user", "", Optional.empty());
         return ((Planned.Accepted) StackRollback.plan(state(), "a", Optional.empty(), context))
