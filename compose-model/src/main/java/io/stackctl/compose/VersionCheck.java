@@ -20,10 +20,21 @@ final class VersionCheck {
             Diagnostic mismatch = Diagnostic.at(versionKey(other), Code.VERSION_MISMATCH, message)
                     .withLabel("this file has version " + other.version())
                     .withRelated(versionKey(first), "the first file has version " + first.version());
-            boolean unspecified = first.root().get("version").isEmpty()
-                    || other.root().get("version").isEmpty();
-            diagnostics.add(unspecified ? mismatch.withHelp("a file without `version` has version 3.13") : mismatch);
+            diagnostics.add(mismatch.withHelp(remedy(first, other)));
         }
+    }
+
+    private static String remedy(ComposeReader.VersionedFile first, ComposeReader.VersionedFile other) {
+        if (declaresVersion(first) && declaresVersion(other)) {
+            return "set the same `version` in all files, or remove it from all of them";
+        }
+        var declared = declaresVersion(first) ? first.version() : other.version();
+        return "a file without `version` has version 3.13; add `version: \"" + declared
+                + "\"` to that file, or remove `version` from all files";
+    }
+
+    private static boolean declaresVersion(ComposeReader.VersionedFile file) {
+        return file.root().get("version").isPresent();
     }
 
     private static Span versionKey(ComposeReader.VersionedFile file) {
