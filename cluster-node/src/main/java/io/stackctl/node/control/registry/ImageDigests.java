@@ -10,8 +10,6 @@ import io.stackctl.plan.ImageCatalog;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
-import io.stackctl.spec.StoredReference;
-import io.stackctl.text.ImageName;
 import io.stackctl.wire.proto.ResolveImageMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -203,29 +201,10 @@ public final class ImageDigests {
                                             IMAGE_LABEL, service.container().image())))
                     // Look up the image again if the previous deploy could not pin it.
                     .filter(spec -> resolve == ResolveImageMessage.RESOLVE_IMAGE_NEVER || !pinnable(spec))
-                    .filter(spec ->
-                            resolve == ResolveImageMessage.RESOLVE_IMAGE_NEVER || !runsOtherImage(spec, service))
                     .ifPresent(
                             spec -> images.put(service.name(), spec.container().image()));
         }
         return images;
-    }
-
-    /**
-     * Docker's own {@code service update --image} leaves the label unchanged, so the label cannot reveal this. A stored
-     * image is not compared, because its reference need not contain the name from the file.
-     */
-    private static boolean runsOtherImage(ServiceSpec live, ServiceSpec declared) {
-        if (live.container().image().startsWith(StoredReference.PREFIX)) {
-            return false;
-        }
-        var running = ImageName.parse(live.container().image());
-        var wanted = ImageName.parse(declared.container().image());
-        if (wanted.digest().isPresent()) {
-            return !wanted.digest().equals(running.digest());
-        }
-        return !StoredReference.normalize(wanted.withoutDigest())
-                .equals(StoredReference.normalize(running.withoutDigest()));
     }
 
     /** An image that is never pulled cannot be pinned: each node runs its local image of that name. */
