@@ -14,14 +14,20 @@ final class HostRenames {
 
     private HostRenames() {}
 
-    /** The line for the leader's log; empty unless the report renames the node. */
+    /**
+     * The line for the leader's log; empty unless a new name excludes a service. Other changes of the name are normal:
+     * a node joins with its daemon's host name, which may differ from the engine's.
+     */
     static Optional<String> notice(ClusterState state, NodeId id, Node.Description reported) {
         return state.nodes()
                 .get(id)
                 .filter(node -> !node.description().hostname().equals(reported.hostname()))
-                .map(node -> "node %s was renamed from %s to %s"
-                                .formatted(id.value(), node.description().hostname(), reported.hostname())
-                        + consequence(excludedServices(state, node, node.with(reported, node.updatedAt()))));
+                .flatMap(node -> Optional.of(excludedServices(state, node, node.with(reported, node.updatedAt())))
+                        .filter(services -> !services.isEmpty())
+                        .map(services -> "node %s was renamed from %s to %s"
+                                        .formatted(
+                                                id.value(), node.description().hostname(), reported.hostname())
+                                + consequence(services)));
     }
 
     private static List<String> excludedServices(ClusterState state, Node before, Node after) {
@@ -36,9 +42,6 @@ final class HostRenames {
     }
 
     private static String consequence(List<String> services) {
-        if (services.isEmpty()) {
-            return "";
-        }
         int omitted = services.size() - MAX_NAMES;
         return ", and no longer meets the placement constraints of "
                 + String.join(", ", services.stream().limit(MAX_NAMES).toList())

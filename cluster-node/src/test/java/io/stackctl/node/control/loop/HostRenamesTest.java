@@ -37,6 +37,13 @@ class HostRenamesTest {
                 .isEmpty();
     }
 
+    @Test
+    void aNewNameThatExcludesNoServiceIsNotReported() {
+        ClusterState unconstrained = new LargeCluster(1, 1, 1, 1, 0).state();
+
+        assertThat(HostRenames.notice(unconstrained, NODE, named("db1"))).isEmpty();
+    }
+
     private static Node.Description named(String hostname) {
         return NodeBuilder.node(hostname, 1L << 30, Instant.EPOCH).description();
     }
