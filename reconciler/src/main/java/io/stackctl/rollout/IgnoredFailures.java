@@ -56,7 +56,7 @@ public final class IgnoredFailures {
         boolean unproven = rollback.isPresent()
                 ? restoresUnprovenRevision(rollback.get())
                 : Release.of(state, service)
-                        .filter(release -> hasUnprovenSpec(release, service))
+                        .filter(release -> hasUnprovenSpec(release, service) || hasNeverSucceeded(release, service))
                         .isPresent();
         if (unproven
                 || rollback.filter(release -> Rollbacks.returnsToNewestDeploy(release.stack()))
@@ -109,6 +109,19 @@ public final class IgnoredFailures {
                 .flatMap(number -> Rollbacks.revision(release.stack(), number))
                 .filter(target -> target.result() != StackRevision.Result.SETTLED)
                 .isPresent();
+    }
+
+    /** Without an earlier success there is no newer schema to refuse, and the dependents would start on none. */
+    private static boolean hasNeverSucceeded(Release release, Service service) {
+        boolean hasConverged = release.stack().revisions().stream()
+                .anyMatch(revision -> revision.result() == StackRevision.Result.SETTLED
+                        && Release.key(revision, service.id()).isPresent());
+        return !hasConverged
+                && release.cluster()
+                        .tasks()
+                        .of(service.id())
+                        .values()
+                        .noneMatch(task -> task.phase() == Phase.COMPLETE);
     }
 
     /** A rollback of the service alone names no revision, so the revisions that had its spec decide. */
