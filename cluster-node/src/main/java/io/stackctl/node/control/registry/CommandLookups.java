@@ -16,17 +16,17 @@ final class CommandLookups {
      * The requests that share lookups.
      *
      * @param deployedImages the images that the command's services run. Another deploy can change them while the command
-     *     builds or waits for the lock, and an earlier answer could then undo that deploy.
+     *     builds or waits for the lock, and an earlier result could then undo that deploy.
      */
     record Scope(String commandId, List<String> deployedImages) {}
 
     private record Key(Scope scope, String image, Optional<RegistryLogin> login) {}
 
-    private record Answer(RegistryImage image, Deadline expiry) {}
+    private record CachedLookup(RegistryImage image, Deadline expiry) {}
 
-    private final SequencedMap<Key, Answer> answers = new LinkedHashMap<>();
+    private final SequencedMap<Key, CachedLookup> lookups = new LinkedHashMap<>();
 
-    /** Returns a view of the registry that repeats the answers which the scope has already received. */
+    /** Returns a view of the registry that repeats the results that the scope has already received. */
     Registry within(Scope scope, Registry registry) {
         return (image, login) -> {
             var key = new Key(scope, image, login);
@@ -35,20 +35,20 @@ final class CommandLookups {
                 return earlier;
             }
             var found = registry.lookUp(image, login);
-            found.ifPresent(answer -> remember(key, answer));
+            found.ifPresent(result -> remember(key, result));
             return found;
         };
     }
 
     private synchronized Optional<RegistryImage> find(Key key) {
-        answers.values().removeIf(answer -> answer.expiry().hasExpired());
-        return Optional.ofNullable(answers.get(key)).map(Answer::image);
+        lookups.values().removeIf(lookup -> lookup.expiry().hasExpired());
+        return Optional.ofNullable(lookups.get(key)).map(CachedLookup::image);
     }
 
     private synchronized void remember(Key key, RegistryImage image) {
-        answers.putLast(key, new Answer(image, Deadline.after(RegistryLimits.COMMAND_LOOKUP_LIFETIME)));
-        if (answers.size() > RegistryLimits.MAX_CACHED_LOOKUPS) {
-            answers.pollFirstEntry();
+        lookups.putLast(key, new CachedLookup(image, Deadline.after(RegistryLimits.COMMAND_LOOKUP_LIFETIME)));
+        if (lookups.size() > RegistryLimits.MAX_CACHED_LOOKUPS) {
+            lookups.pollFirstEntry();
         }
     }
 }
