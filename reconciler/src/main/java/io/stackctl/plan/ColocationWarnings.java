@@ -19,6 +19,7 @@ final class ColocationWarnings {
         var warnings = new ArrayList<String>();
         for (PlannedService service : draft.planned) {
             warnings.addAll(misspelledLabels(service.spec()));
+            warnings.addAll(containerLabels(service.spec()));
             if (Colocation.hasPeers(service.spec())) {
                 List<String> names = Owners.services(after)
                         .filter(other -> draft.owns(other.stack()))
@@ -34,10 +35,27 @@ final class ColocationWarnings {
     private static List<String> misspelledLabels(ServiceSpec spec) {
         return spec.labels().keySet().stream()
                 .filter(label -> !label.equals(Colocation.LABEL))
-                .filter(label -> Nearest.to(label, SPELLINGS.stream()).isPresent())
+                .filter(ColocationWarnings::resemblesLabel)
                 .map(label -> "service %s: the label %s has no effect on placement; did you mean %s?"
                         .formatted(spec.name(), label, Colocation.LABEL))
                 .toList();
+    }
+
+    /** In a compose file, {@code labels} without {@code deploy} belong to the container. */
+    private static List<String> containerLabels(ServiceSpec spec) {
+        if (spec.labels().containsKey(Colocation.LABEL)) {
+            return List.of();
+        }
+        return spec.container().labels().keySet().stream()
+                .filter(ColocationWarnings::resemblesLabel)
+                .map(label ->
+                        "service %s: the container label %s has no effect on placement; set %s under deploy.labels"
+                                .formatted(spec.name(), label, Colocation.LABEL))
+                .toList();
+    }
+
+    private static boolean resemblesLabel(String label) {
+        return Nearest.to(label, SPELLINGS.stream()).isPresent();
     }
 
     /** Reports only a name that resembles another service's, because a partial deploy or a profile may omit a peer. */

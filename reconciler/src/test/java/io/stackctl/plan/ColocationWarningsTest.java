@@ -24,6 +24,30 @@ class ColocationWarningsTest {
                         + " has no effect on placement; did you mean io.stackctl.colocate?");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {Colocation.LABEL, "io.stackctl.collocate"})
+    void aContainerLabelIsReported(String label) {
+        ServiceSpec web = Specs.service("demo_web");
+        ServiceSpec labeled = web.withContainer(
+                web.container().withLabels(Immutable.sorted(Map.of(Namespace.LABEL, "demo", label, "exporter"))));
+
+        assertThat(deploys.deploy(Specs.stack("demo", labeled, Specs.service("demo_exporter")))
+                        .warnings())
+                .containsExactly("service demo_web: the container label " + label
+                        + " has no effect on placement; set io.stackctl.colocate under deploy.labels");
+    }
+
+    @Test
+    void aContainerLabelThatRepeatsTheServiceLabelIsNotReported() {
+        ServiceSpec web = Specs.labels(Specs.service("demo_web"), Colocation.LABEL, "exporter");
+        ServiceSpec labeled = web.withContainer(web.container()
+                .withLabels(Immutable.sorted(Map.of(Namespace.LABEL, "demo", Colocation.LABEL, "exporter"))));
+
+        assertThat(deploys.deploy(Specs.stack("demo", labeled, Specs.service("demo_exporter")))
+                        .warnings())
+                .isEmpty();
+    }
+
     @Test
     void aMisspelledPeerIsReported() {
         assertThat(warnings(Colocation.LABEL, "exportr"))
