@@ -13,6 +13,7 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -70,19 +71,29 @@ public final class IgnoredFailures {
         }
         // The schema stays ahead until the next release, and a start or a restart runs the migration again.
         return (inRollback || rollback.isPresent())
-                && (Migrations.isMigration(state, service) || hasCompletedBefore(state, service));
+                && (Migrations.isMigration(state, service) || looksLikeMigration(state, service, ended));
     }
 
-    /** A project may keep a migration that no service awaits. Only an earlier run shows that it is meant to exit. */
-    private static boolean hasCompletedBefore(ClusterState state, Service service) {
+    /**
+     * A project may keep a migration that no service awaits. Only an earlier run shows that it is meant to exit. A worker may
+     * have exited once too, but its last run ended because it was replaced, or it crashes long after its start.
+     */
+    private static boolean looksLikeMigration(ClusterState state, Service service, Task ended) {
         ServiceSpec spec = state.spec(service);
-        return ProjectLifecycle.applies(spec)
-                && spec.restart().condition() != Restart.Condition.ANY
-                && spec.ports().isEmpty()
-                && state.tasks()
-                        .of(service.id())
-                        .values()
-                        .anyMatch(task -> task.phase() == Phase.COMPLETE && spec.keepsTasksOf(state.spec(task.spec())));
+        if (!ProjectLifecycle.applies(spec)
+                || spec.restart().condition() == Restart.Condition.ANY
+                || !spec.ports().isEmpty()
+                || SlotHealth.lifetime(ended).compareTo(Thresholds.LONGEST_REFUSAL) > 0) {
+            return false;
+        }
+        return state.tasks()
+                .of(service.id())
+                .values()
+                .filter(task -> task.phase() == Phase.COMPLETE || task.phase() == Phase.SHUTDOWN)
+                .filter(task -> spec.keepsTasksOf(state.spec(task.spec())))
+                .max(Comparator.comparing(Task::creationOrder))
+                .filter(last -> last.phase() == Phase.COMPLETE)
+                .isPresent();
     }
 
     /** In a stack, a migration that is not a job can outlast its own rollout. */

@@ -22,5 +22,8 @@ public final class Thresholds {
     /** A successful exit within this time is a failure, however short the monitor period. */
     static final Duration MIN_RUN = Duration.ofSeconds(1);
 
+    /** A service that fails later than this after its start is not taken for a migration that refuses a newer schema. */
+    static final Duration LONGEST_REFUSAL = Duration.ofMinutes(5);
+
     private Thresholds() {}
 }

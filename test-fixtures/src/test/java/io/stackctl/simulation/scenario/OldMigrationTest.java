@@ -43,6 +43,8 @@ class OldMigrationTest {
         }
     }
 
+    private static final String WORKER = "migrate good:1 replicas=1 no-restart lifecycle";
+
     private final ReleaseSteps steps = new ReleaseSteps(OperatorScenario.ofNodes(2));
     private final World world = steps.world;
 
@@ -288,6 +290,41 @@ class OldMigrationTest {
         assertThat(steps.outcome()).isInstanceOf(Verdict.Failed.class);
     }
 
+    @Test
+    void aWorkerThatOnceExitedAndWasLaterReplacedFailsTheRollback() {
+        deployWorkerThatExitsOnce();
+        steps.deploy("migrate good:2 replicas=1 no-restart lifecycle", "web good:1 lifecycle");
+
+        steps.accepted(new OperatorCommand.Rollback("a", 0));
+        refuseSchema();
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Failed.class);
+    }
+
+    @Test
+    void aLateCrashOfAWorkerThatOnceExitedCountsAfterARollback() {
+        deployWorkerThatExitsOnce();
+        steps.deploy(WORKER, "web good:2 lifecycle");
+        steps.accepted(new OperatorCommand.Rollback("a", 0));
+        steps.outcome();
+        steps.accepted(new OperatorCommand.Wait(600_000));
+
+        failMigration("good:1");
+
+        assertThat(tasks("migrate").getLast().phase()).isEqualTo(Phase.FAILED);
+        assertThat(tasks("migrate")).noneMatch(IgnoredFailures::isMarked);
+    }
+
+    /** The worker exits with code 0, and the next deploy starts it again. */
+    private void deployWorkerThatExitsOnce() {
+        int usualHistory = ClusterSettings.INITIAL.taskHistory();
+        world.leader.request(new Change.PutSettings(world.state.settings().withTaskHistory(usualHistory)));
+        steps.deploy(WORKER, "web good:1 lifecycle");
+        endMigration("good:1", Phase.COMPLETE);
+        steps.deploy(WORKER, "web good:1 lifecycle");
+        assertThat(tasks("migrate")).map(Task::phase).containsExactly(Phase.COMPLETE, Phase.RUNNING);
+    }
+
     private void rollBackSecondRelease(Shape shape) {
         deploy(shape, "good:1", "good:1");
         deploy(shape, "good:2", "good:2");
@@ -315,13 +352,17 @@ class OldMigrationTest {
 
     /** Fails the next run of the migration with that image as soon as its process exists. */
     private void failMigration(String image) {
+        endMigration(image, Phase.FAILED);
+    }
+
+    private void endMigration(String image, Phase phase) {
         for (int i = 0; i < 2_000 && runningMigration(image).isEmpty(); i++) {
             world.settle(Duration.ofMillis(100));
         }
         Task task = runningMigration(image).orElseThrow();
         var agent = Objects.requireNonNull(world.agents.get(task.node().orElseThrow()));
-        Objects.requireNonNull(agent.containers.get(task.key())).phase = Phase.FAILED;
-        world.leader.report(agent.node(), task.key(), Phase.FAILED);
+        Objects.requireNonNull(agent.containers.get(task.key())).phase = phase;
+        world.leader.report(agent.node(), task.key(), phase);
         world.settle(Duration.ofMillis(100));
     }
 
