@@ -14,10 +14,8 @@ final class OwnerPorts {
     private OwnerPorts() {}
 
     /** A published port that the namespace served steadily around the previous sidecar, and no longer serves. */
-    static Optional<PortLoss> loss(ClusterState state, Service sidecar, Task previous, ListeningPorts now) {
-        // An older agent stops looking for the ports of a sidecar too early.
-        if (!Feature.PORT_EVIDENCE.existsIn(state.settings().format())
-                || !SlotHealth.isLongRunning(state.spec(sidecar))) {
+    static Optional<PortLoss> loss(ClusterState state, Service sidecar, Task previous, Task task, ListeningPorts now) {
+        if (!hasEvidence(state, task) || !SlotHealth.isLongRunning(state.spec(sidecar))) {
             return Optional.empty();
         }
         // Another runtime may hide the ports.
@@ -32,6 +30,16 @@ final class OwnerPorts {
                         .filter(port -> !now.reachable().contains(port) && wasSteady(state, owner, previous, port)))
                 .findFirst()
                 .map(port -> PortLoss.of(now, port, true, true));
+    }
+
+    /** An older agent does not report the ports of a sidecar, and an older log does not store them. */
+    private static boolean hasEvidence(ClusterState state, Task task) {
+        return Feature.PORT_EVIDENCE.existsIn(state.settings().format())
+                && task.node()
+                        .flatMap(state.nodes()::get)
+                        .filter(node -> Feature.PORT_EVIDENCE.existsIn(
+                                node.description().maxLogFormat()))
+                        .isPresent();
     }
 
     private static Optional<String> runtime(ServiceSpec spec) {

@@ -73,7 +73,7 @@ public final class PortReadiness {
                         && !isRollingBack(state, service))
                 .flatMap(service -> predecessor(
                                 state, state.tasks().of(service.id()).values(), task)
-                        .flatMap(previous -> OwnerPorts.loss(state, service, previous, ports)));
+                        .flatMap(previous -> OwnerPorts.loss(state, service, previous, task, ports)));
     }
 
     private static Optional<PortLoss> conclusiveLoss(
