@@ -9,6 +9,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.release.Claims;
 import io.stackctl.release.Release;
 import io.stackctl.storage.WrittenStorage;
@@ -49,7 +50,8 @@ public final class ReleaseCancellation {
     /** Fails the release because the rollout of {@code service}, a pre-deploy job or its dependency, has failed. */
     public static List<Change> failed(Release release, Service service, Instant now, Ids ids) {
         RolloutCause cause = Release.failure(service).orElseThrow().cause();
-        return failed(release, "service " + service.name() + ": " + cause.text(), cause.failedTask(), now, ids);
+        String reason = "service " + service.name() + ": " + TaskError.redactProbeOutput(cause.text());
+        return failed(release, reason, cause.failedTask(), now, ids);
     }
 
     private static List<Change> failed(

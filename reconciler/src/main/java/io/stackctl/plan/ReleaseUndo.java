@@ -9,6 +9,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
 import io.stackctl.release.rollback.Rollbacks;
@@ -62,7 +63,7 @@ public final class ReleaseUndo {
         Optional<ServiceFailure> failure = latestFailure(release);
         String message = "revision " + failed + " failed"
                 + failure.map(found -> ": service " + found.service() + ": "
-                                + found.cause().text())
+                                + TaskError.redactProbeOutput(found.cause().text()))
                         .orElse("")
                 + "; rolled back to revision " + target;
         var origin = RollbackOrigins.automatic(

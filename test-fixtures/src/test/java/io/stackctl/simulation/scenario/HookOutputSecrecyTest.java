@@ -3,6 +3,7 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.problem.Problems;
 import io.stackctl.release.Release;
@@ -10,8 +11,10 @@ import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.OperatorScenario;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,6 +40,29 @@ class HookOutputSecrecyTest {
         assertThat(Problems.of(world.state, world.now).active().toString())
                 .contains(failure, "serving")
                 .doesNotContain("hunter2");
+    }
+
+    @Test
+    void aCanceledReleaseOmitsTheOutputOfADependencyThatNeverStarts() {
+        steps.deploy("web good:1 replicas=1");
+        steps.begin("db hanging:1 replicas=1", "web good:2 replicas=1 depends_on=db pre-deploy=good");
+
+        for (int step = 0; step < 3_000 && messages().size() < 3; step++) {
+            world.settle(Duration.ofMillis(200));
+            if (newTask().isPresent()) {
+                failNewTask("post_start hook 1 exited with code 1: password=hunter2");
+            }
+        }
+
+        assertThat(messages().getLast())
+                .contains("post_start hook 1", "revision 1")
+                .doesNotContain("hunter2");
+    }
+
+    private List<String> messages() {
+        return Release.of(world.state, world.service("a_web").orElseThrow()).orElseThrow().stack().revisions().stream()
+                .map(StackRevision::message)
+                .toList();
     }
 
     private void failNewTask(String error) {
