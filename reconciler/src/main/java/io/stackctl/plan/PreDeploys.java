@@ -129,8 +129,9 @@ final class PreDeploys {
                 return;
             }
             repairs.add(name);
-            warnings.add("service %s is failing, so it is updated before %s, and keeps that update if the command fails"
-                    .formatted(name, commands));
+            warnings.add(
+                    "service %s is failing, so it is updated before %s, and keeps that update if it or the command fails"
+                            .formatted(name, commands));
         });
         draft.planned.stream()
                 .filter(planned -> repairs.contains(planned.spec().name())

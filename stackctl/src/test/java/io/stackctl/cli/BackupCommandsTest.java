@@ -373,7 +373,8 @@ class BackupCommandsTest {
         backups.confirms = false;
         run(0, deploy + " --backup -m first");
         backups.failure = Optional.of(Status.INTERNAL.withDescription("disk full"));
-        assertThat(run(1, deploy + " --backup").err()).contains("nothing was deployed", "disk full");
+        assertThat(run(1, deploy + " --backup").err())
+                .contains("nothing was deployed", "disk full", "leave out --backup");
 
         assertThat(cluster.locks).hasSize(4);
         assertThat(cluster.deploys)

@@ -50,7 +50,8 @@ final class DeployBackups {
         } catch (ClusterException failure) {
             throw new ClusterException(
                     failure.reason(),
-                    "nothing was deployed, because the backup failed: " + failure.getMessage(),
+                    "nothing was deployed, because the backup failed: " + failure.getMessage()
+                            + "\nTo deploy without a backup, for example to repair a database that is down, leave out --backup",
                     failure.details());
         }
     }
