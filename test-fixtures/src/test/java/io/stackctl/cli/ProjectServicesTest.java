@@ -18,6 +18,7 @@ import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
 import io.stackctl.spec.ContainerSpec;
+import io.stackctl.spec.Platform;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -63,11 +64,12 @@ class ProjectServicesTest {
     private final Map<String, String> variables = new HashMap<>();
     private final Map<String, String> digests = new ConcurrentHashMap<>();
     private volatile CompletableFuture<Boolean> registryResponds = CompletableFuture.completedFuture(true);
+    private volatile List<Platform> platforms = List.of();
     private ProcessCluster cluster;
 
     private Optional<RegistryImage> lookUp(String image) {
         registryResponds.join();
-        return Optional.ofNullable(digests.get(image)).map(digest -> new RegistryImage(digest, List.of()));
+        return Optional.ofNullable(digests.get(image)).map(digest -> new RegistryImage(digest, platforms));
     }
 
     @BeforeEach
@@ -222,6 +224,57 @@ class ProjectServicesTest {
         digests.put("app:1", digest);
         cluster.engine().addImage("app:1@" + digest);
         return "app:1@" + digest;
+    }
+
+    @Test
+    void runWithBuildNeedsANodeOfTheNewImagesPlatform() throws IOException {
+        write("services: {web: {<<: *app}}");
+        publish("a");
+        run(0, "deploy --project --timeout 60s");
+        String image = publish("b");
+        digests.put(image, digests.get("app:1"));
+        platforms = List.of(new Platform("linux", "amd64"), new Platform("linux", "arm64"));
+
+        run(0, "run -d --name new --build web");
+
+        var spec = cluster.state()
+                .spec(Lookup.serviceByName(cluster.state(), "new").orElseThrow());
+        assertThat(spec.container().image()).isEqualTo(image);
+        assertThat(spec.placement().imagePlatforms()).containsExactlyInAnyOrderElementsOf(platforms);
+    }
+
+    @Test
+    void runWithBuildUsesTheFilesImageIfARollbackRestoresItMeanwhile() throws IOException {
+        write("services: {web: {<<: *app, environment: [V=$UNSET]}}");
+        run(0, UP);
+        run(0, "service update -d --image app:2 --no-resolve-image shop_web");
+
+        var result = runDuring("UNSET", "rollback --to 1 shop", "run -d --name new --build web");
+
+        assertThat(result.code()).as("%s", result).isZero();
+        assertThat(container("shop_web").image()).isEqualTo("app:1");
+        assertThat(container("new").image()).isEqualTo("app:1");
+    }
+
+    @Test
+    void runWarnsIfItCreatesAStackBesideADeployOfTheSameFile() throws IOException {
+        write("services: {web: {<<: *app}, tool: {<<: *app, profiles: [tools]}}");
+        run(0, UP + " prod");
+
+        assertThat(run(0, "run -d web").err()).contains("WARNING: this creates stack shop", "specify prod_web");
+    }
+
+    @Test
+    void runDoesNotWarnOfAnotherApplicationOrIfTheStackWasChosen() throws IOException {
+        write("services: {web: {<<: *app}, db: {<<: *app}}");
+        run(0, UP + " prod");
+        variables.put("COMPOSE_PROJECT_NAME", "staging");
+        assertThat(run(0, "run -d web").err()).doesNotContain("WARNING");
+
+        run(0, "rm staging");
+        variables.remove("COMPOSE_PROJECT_NAME");
+        write("services: {web: {<<: *app}}");
+        assertThat(run(0, "run -d web").err()).doesNotContain("WARNING");
     }
 
     @Test
@@ -387,20 +440,25 @@ class ProjectServicesTest {
 
     /** Runs the deploy just before {@code run} asks for the stack's lock, and returns the error of {@code run}. */
     private String runToolDuring(String deploy) {
+        var result = runDuring("Preparing", deploy, "run -d tool");
+        assertThat(result.code()).as("%s", result).isEqualTo(1);
+        return result.err();
+    }
+
+    /** Runs {@code line}, and runs {@code deploy} in the middle of it, as soon as it has printed {@code text}. */
+    private ProcessRun runDuring(String text, String deploy, String line) {
         var err = new ByteArrayOutputStream() {
             private boolean deployed;
 
             @Override
             public void flush() {
-                if (!deployed && toString(StandardCharsets.UTF_8).contains("Preparing")) {
+                if (!deployed && toString(StandardCharsets.UTF_8).contains(text)) {
                     deployed = true;
                     run(0, deploy);
                 }
             }
         };
-        var result = ProcessRun.with(cluster, variables, err, "run", "-d", "tool");
-        assertThat(result.code()).as("%s", result).isEqualTo(1);
-        return result.err();
+        return ProcessRun.with(cluster, variables, err, line.split(" ", -1));
     }
 
     @Test

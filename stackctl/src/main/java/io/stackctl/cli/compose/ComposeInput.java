@@ -130,10 +130,11 @@ final class ComposeInput {
         if (fileNames.isEmpty() || environmentDiagnostics.hasErrors()) {
             return Optional.empty();
         }
-        return baseEnvironment
-                .get(PROJECT_NAME_VARIABLE)
-                .filter(name -> !name.isEmpty())
-                .or(() -> declaredProjectName(baseEnvironment));
+        return chosenProjectName().or(() -> declaredProjectName(baseEnvironment));
+    }
+
+    Optional<String> chosenProjectName() {
+        return baseEnvironment.get(PROJECT_NAME_VARIABLE).filter(name -> !name.isEmpty());
     }
 
     boolean isProjectNamed(String name) {

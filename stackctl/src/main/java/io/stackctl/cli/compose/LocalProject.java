@@ -27,6 +27,11 @@ public final class LocalProject {
         return input(context, files).projectName();
     }
 
+    /** Whether {@code COMPOSE_PROJECT_NAME} names the stack, rather than the files or their directory. */
+    public static boolean hasChosenName(CommandContext context, FileSelection files) {
+        return input(context, files).chosenProjectName().isPresent();
+    }
+
     static boolean isNamed(CommandContext context, FileSelection files, String stack) {
         return input(context, files).isProjectNamed(stack);
     }

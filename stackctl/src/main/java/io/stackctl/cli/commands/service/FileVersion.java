@@ -74,9 +74,10 @@ final class FileVersion {
     private Built resolve(Requests.Deploy request) throws CommandException, ClusterException, InterruptedException {
         ServiceSpec spec = request.stack().services().getFirst();
         Responses.Preview preview = client.plan(request);
-        requireSameStorage(spec);
+        ServiceSpec live = liveSpec();
+        requireSameStorage(spec, live);
         requireDeployedNetworks(preview.plan());
-        var contents = new RunContents(client, deployed.spec(), request, preview.plan());
+        var contents = new RunContents(client, live, request, preview.plan());
         Optional<String> obstacle = contents.obstacle(spec);
         if (obstacle.isPresent()) {
             throw needsDeploy(obstacle.get());
@@ -85,7 +86,16 @@ final class FileVersion {
             context.printNotice("WARNING: the registry did not resolve "
                     + spec.container().image() + ", so the command may get an older image of that name");
         }
-        return new Built(withDeployedLease(withImage(spec, preview.plan())), contents);
+        return new Built(withDeployedLease(withImage(spec, live, preview.plan()), live), contents);
+    }
+
+    /** The plan compares the file with this spec, which a deploy or a rollback may have changed during the build. */
+    private ServiceSpec liveSpec() throws CommandException, ClusterException, InterruptedException {
+        return client.services(deployed.stackName(), List.of(deployed.name())).services().stream()
+                .filter(service -> service.name().equals(deployed.name()))
+                .map(ServiceState::spec)
+                .findFirst()
+                .orElseThrow(() -> CommandException.error("service " + deployed.name() + " was removed"));
     }
 
     /** The service's image after the plan; empty if the plan keeps it. */
@@ -104,8 +114,7 @@ final class FileVersion {
     }
 
     /** Takes the digest from the plan, which has used the service's stored registry credentials. */
-    private ServiceSpec withImage(ServiceSpec spec, StackPlan plan) {
-        ServiceSpec live = deployed.spec();
+    private static ServiceSpec withImage(ServiceSpec spec, ServiceSpec live, StackPlan plan) {
         return changedImage(plan, spec.name())
                 .map(image -> spec.withContainer(spec.container().withImage(image)))
                 .orElseGet(() -> ImageCatalog.pinned(
@@ -113,9 +122,8 @@ final class FileVersion {
     }
 
     /** The command would move a copy of the data into the volume, while the service goes on writing to the original. */
-    private void requireSameStorage(ServiceSpec spec) throws CommandException {
-        if (ArchiveConfigs.mountsVolumeOverWritableCopy(
-                spec.container(), deployed.spec().container())) {
+    private void requireSameStorage(ServiceSpec spec, ServiceSpec live) throws CommandException {
+        if (ArchiveConfigs.mountsVolumeOverWritableCopy(spec.container(), live.container())) {
             throw needsDeploy("the compose file moves the service's writable files to a volume");
         }
     }
@@ -135,8 +143,7 @@ final class FileVersion {
     }
 
     /** A standby that the file no longer declares can still take over, so the command must still stop before that. */
-    private ServiceSpec withDeployedLease(ServiceSpec spec) {
-        ServiceSpec live = deployed.spec();
+    private static ServiceSpec withDeployedLease(ServiceSpec spec, ServiceSpec live) {
         if (live.pace().lease().isEmpty()) {
             return spec;
         }

@@ -300,14 +300,17 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 .withTag();
     }
 
-    /**
-     * Builds the request. It asks for digest resolution only if {@code newImage} is set, because a service's image is
-     * already pinned to a digest.
-     */
+    /** A service's image is already pinned to a digest, so the manager looks it up only for its platforms. */
     private Requests.Service request(ServiceSpec spec, boolean newImage) throws CommandException, InterruptedException {
         var credentials = registryAuth
                 ? RegistryCredentials.of(context, List.of(spec.container().image()))
                 : new TreeMap<String, String>();
-        return new Requests.Service(spec, newImage, false, credentials);
+        return new Requests.Service(spec, newImage || (build && lacksPlatforms(spec)), false, credentials);
+    }
+
+    /** A plan gives the digest of a changed image, but not its platforms. */
+    private static boolean lacksPlatforms(ServiceSpec spec) {
+        return spec.container().image().contains("@")
+                && spec.placement().imagePlatforms().isEmpty();
     }
 }

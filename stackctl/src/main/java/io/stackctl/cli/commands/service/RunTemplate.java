@@ -27,6 +27,7 @@ import io.stackctl.wire.LockHolder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -111,6 +112,7 @@ final class RunTemplate {
         if (missing.size() < selected.size()) {
             prepared = prepare(names, false, registryAuth);
         }
+        warnOfStackWithSameServices();
         context.printNotice("Preparing " + String.join(", ", names) + " in stack " + stack);
         prepared = prepared.buildAndUpload(context, client, ProjectImages.Delivery.CLUSTER, false);
         if (withDependencies && deployed.isPresent()) {
@@ -120,6 +122,25 @@ final class RunTemplate {
             }
         }
         apply(prepared);
+    }
+
+    /** The files may have been deployed under another name, and a migration in a new stack would miss that stack's data. */
+    private void warnOfStackWithSameServices() throws ClusterException, InterruptedException {
+        if (deployed.isPresent() || LocalProject.hasChosenName(context, files)) {
+            return;
+        }
+        Set<String> inFiles = LocalProject.serviceNames(context, files);
+        client.stacks().stream()
+                .map(summary -> summary.stack())
+                .filter(other -> other.current()
+                        .map(revision -> revision.services().keySet())
+                        .filter(services -> services.contains(shortName) && inFiles.containsAll(services))
+                        .isPresent())
+                .findFirst()
+                .ifPresent(other -> context.printNotice("WARNING: this creates stack " + stack
+                        + " with its own data, although stack " + other.name()
+                        + " has the services of the compose file; to run the command there, specify " + other.name()
+                        + "_" + shortName));
     }
 
     private void requireDeployable(List<ServiceState> services)
