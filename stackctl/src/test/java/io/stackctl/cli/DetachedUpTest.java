@@ -194,6 +194,47 @@ class DetachedUpTest {
         assertKeepsWaiting();
     }
 
+    @Test
+    void anUnhealthyContainerThatHoldsUpNothingDoesNotEndTheWait() {
+        deploys(REPLACED, "search", "migrate");
+        ServiceState search = updating("search", fresh(1, Phase.STARTING).at(START.minusSeconds(120)));
+        shows(search, oneOff(true, fresh(1, Phase.RUNNING)));
+        shows(search, oneOff(true, completed(1).version(2)));
+
+        assertThat(run("up -d --project").err())
+                .contains("containers started in ")
+                .doesNotContain("WARNING");
+    }
+
+    @Test
+    void anUnhealthyContainerEndsTheWaitForItsDependent() {
+        deploys(REPLACED, "db", "web");
+        ServiceState web = updating("web", old(1));
+        var dependencies = new Dependencies(new TreeMap<>(Map.of("db", Condition.STARTED)));
+        shows(
+                updating("db", fresh(1, Phase.STARTING).at(START.minusSeconds(120))),
+                withSpec(web, web.spec().withDependencies(Optional.of(dependencies))));
+
+        assertThat(run("up -d --project").err()).contains("WARNING: ", "start once db is healthy");
+    }
+
+    @Test
+    void aTaskWithoutANodeDoesNotHoldUpAScriptThatAddsTheNodeNext() {
+        String reason = "no suitable node (scheduling constraints not satisfied on 2 nodes)";
+        TaskBuilder pending = fresh(1, Phase.NEW).on(Optional.empty()).waiting(reason);
+        shows(updating("web", pending.at(START.minusSeconds(120))));
+        // Ends a wait that does not give up.
+        cluster.states.add(status(
+                105,
+                StackPhase.SETTLED,
+                service("web").task(old(1)).task(old(2)).build()));
+
+        var run = run("up -d --project");
+
+        assertThat(run.err()).contains("WARNING: ", "a task of web has had no suitable node for 2m");
+        assertThat(run.code()).isZero();
+    }
+
     private void assertStarts() {
         assertThat(run("up -d --project --timeout 30s").err())
                 .contains("containers started in ")

@@ -5,6 +5,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.report.Expectation;
@@ -15,8 +16,11 @@ import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -47,8 +51,44 @@ record StartProgress(StackStatus status, Expectation expected, List<String> skip
                 .filter(service -> !mustBeHealthy(service) && !ProjectLifecycle.isOneShot(service.spec()))
                 .filter(service -> service.tasks().stream()
                         .filter(task -> task.phase() == Phase.STARTING && isUpToDate(service, task))
-                        .anyMatch(task -> task.status().at().plus(time).isBefore(status.at())))
+                        .anyMatch(task -> hasLasted(task, time)))
+                .filter(this::holdsUpAnother)
                 .findFirst();
+    }
+
+    /** A service with a task that has had no suitable node for that long. */
+    Optional<ServiceState> unplacedFor(Duration time) {
+        return awaitedServices()
+                .filter(service -> service.tasks().stream()
+                        .filter(task -> task.occupiesSlot() && task.waitsFor(WaitReason.Unschedulable.class))
+                        .anyMatch(task -> hasLasted(task, time)))
+                .findFirst();
+    }
+
+    private boolean hasLasted(Task task, Duration time) {
+        return task.status().at().plus(time).isBefore(status.at());
+    }
+
+    /** Whether a further replica of the service, or a service that depends on it, has yet to start. */
+    private boolean holdsUpAnother(ServiceState service) {
+        Set<String> held = withDependents(service);
+        return awaitedServices().anyMatch(other -> held.contains(other.shortName()) && !hasStarted(other));
+    }
+
+    /** The short names of the service, and of its direct and indirect dependents. */
+    private Set<String> withDependents(ServiceState service) {
+        var names = new HashSet<>(Set.of(service.shortName()));
+        for (int known = 0; known < names.size(); ) {
+            known = names.size();
+            for (ServiceState other : status.services()) {
+                if (other.spec().dependencies().stream()
+                        .anyMatch(dependencies ->
+                                !Collections.disjoint(dependencies.on().keySet(), names))) {
+                    names.add(other.shortName());
+                }
+            }
+        }
+        return names;
     }
 
     private static boolean isRunningPreDeploy(ServiceState service) {

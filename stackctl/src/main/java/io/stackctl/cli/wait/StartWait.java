@@ -28,10 +28,10 @@ public final class StartWait {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * How long an unhealthy container may hold up the others without {@code --timeout}. Its health may depend on the
-     * script's next command, which must get its turn before the progress deadline fails the release.
+     * How long an unhealthy container, or a task without a node, may hold up the command without {@code --timeout}. The
+     * script's next command may remove the cause, and must get its turn before the progress deadline fails the release.
      */
-    private static final Duration HEALTH_PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private sealed interface Outcome {}
 
@@ -162,10 +162,17 @@ public final class StartWait {
         if (paused.isPresent() && release().filter(progress::hasAppliedSpecs).isPresent()) {
             return giveUp("the rollout of " + paused.get().shortName() + " is paused");
         }
-        return progress.unhealthyFor(HEALTH_PATIENCE)
-                .filter(_ -> options.timeout == null)
-                .map(service -> new GaveUp("the remaining containers start once " + service.shortName()
-                        + " is healthy, and it is not after " + Durations.brief(HEALTH_PATIENCE)));
+        if (options.timeout != null) {
+            return Optional.empty();
+        }
+        String patience = Durations.brief(PATIENCE);
+        return progress.unhealthyFor(PATIENCE)
+                .map(service -> "the remaining containers start once " + service.shortName()
+                        + " is healthy, and it is not after " + patience)
+                .or(() -> progress.unplacedFor(PATIENCE)
+                        .map(service ->
+                                "a task of " + service.shortName() + " has had no suitable node for " + patience))
+                .map(GaveUp::new);
     }
 
     /** Empty while the history cannot be read, in which case only convergence shows that the containers have started. */
