@@ -3,16 +3,17 @@ package io.stackctl.benchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Generates the tables of figures in the manual from the results files. A table ends at {@code <!-- end -->}. After
- * {@code <!-- results of NAME -->} it has every row of that benchmark. After {@code <!-- rows of NAME... -->} it keeps
- * the rows that it has, and takes their figures from those benchmarks.
+ * Generates the tables of figures in the manual from the results files. A table starts at {@code <!-- results of
+ * NAME... -->} and ends at {@code <!-- end -->}. It keeps the rows that it has, and takes their figures from those
+ * benchmarks. With {@code rows} in place of {@code results}, it does not name the measured commit.
  */
 final class ResultPages {
     private static final Path HOME = Path.of("..");
@@ -39,14 +40,10 @@ final class ResultPages {
     }
 
     private static String table(MatchResult block) {
-        if (block.group(2).equals("results")) {
-            var results = ResultTable.read(file(block.group(3)));
-            return results.markdown() + "\nMeasured at commit " + results.commit() + ".\n";
-        }
-        var cells = new ArrayList<ResultTable.Cell>();
-        for (var benchmark : block.group(3).split(" ", -1)) {
-            cells.addAll(ResultTable.read(file(benchmark)).cells());
-        }
+        var sources = Stream.of(block.group(3).split(" ", -1))
+                .map(benchmark -> ResultTable.read(file(benchmark)))
+                .toList();
+        var cells = sources.stream().flatMap(source -> source.cells().stream()).toList();
         var selected = new ResultTable("");
         ROW.matcher(block.group(4)).results().map(row -> row.group(1)).forEach(row -> {
             var found = cells.stream().filter(cell -> cell.row().equals(row)).toList();
@@ -54,6 +51,11 @@ final class ResultPages {
                 throw new IllegalStateException("no results file of " + block.group(3) + " has the row: " + row);
             }
         });
-        return selected.markdown() + "\n";
+        String table = selected.markdown() + "\n";
+        if (block.group(2).equals("rows")) {
+            return table;
+        }
+        String commits = sources.stream().map(ResultTable::commit).distinct().collect(Collectors.joining(" and "));
+        return table + "Measured at commit " + commits + ".\n";
     }
 }

@@ -22,6 +22,17 @@ class ResultPagesTest {
     }
 
     @Test
+    void aTableKeepsOnlyItsRowsAndNamesTheCommit() {
+        var results = ResultTable.read(ResultPages.file("cluster"));
+        String row = results.cells().getLast().row();
+
+        String page = ResultPages.generate("<!-- results of cluster -->\n| " + row + " | |\n<!-- end -->");
+
+        assertThat(page.lines().filter(line -> line.startsWith("|"))).hasSize(3);
+        assertThat(page).contains("| " + row + " | ", "Measured at commit " + results.commit() + ".");
+    }
+
+    @Test
     void aRowThatNoBenchmarkMeasuresIsAnError() {
         assertThatThrownBy(() -> ResultPages.generate("<!-- rows of cluster -->\n| Invented | 1 s |\n<!-- end -->"))
                 .hasMessageEndingWith("has the row: Invented");
