@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl volume move --use-existing shop_data node1",
             "",
             "Copies the data while the tasks run, stops them for the last changes, and starts them on NODE.",
+            "If the nodes cannot copy it while the tasks run, the command warns and stops them for the whole copy.",
             "The old copy stays until you remove it. Interrupting the command abandons the move."
         })
 public final class MoveVolumeCommand implements Callable<Integer> {
