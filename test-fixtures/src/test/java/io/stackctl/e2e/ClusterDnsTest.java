@@ -46,6 +46,8 @@ class ClusterDnsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void nginxResolvesARemoteServiceAtTheEmbeddedResolver(boolean internal) {
+        // The manual's remedy for an engine that forwards no query of a container with only internal networks.
+        String networks = internal && !forwardsWithinInternalNetworks() ? "default, outside" : "default";
         manager.write("nginx.conf", """
 user root;
 daemon off;
@@ -67,6 +69,7 @@ services:
     image: %s
     command: [/bin/nginx, -e, stderr, -c, /nginx.conf]
     configs: [{source: nginx, target: /nginx.conf}]
+    networks: [%s]
     deploy: {placement: {constraints: [node.hostname == host1]}}
   app:
     image: %s
@@ -76,12 +79,19 @@ configs:
   nginx: {file: nginx.conf}
 networks:
   default: {internal: %s}
-""".formatted(IMAGE, TestImages.ECHO, internal));
+  outside: {}
+""".formatted(IMAGE, networks, TestImages.ECHO, internal));
 
         assertThat(LabTask.of(manager, "web_proxy")
                         .query("proxy/app?", "proxy/tasks.app?", "proxy/backend?", "proxy/app.web_default?"))
                 .hasSize(4)
                 .containsOnly("backend");
+    }
+
+    /** The fix for CVE-2024-29018 broke that, also where a distribution backported it, and Docker Engine 26.1.3 repaired it. */
+    private static boolean forwardsWithinInternalNetworks() {
+        String version = manager.host().engine().client().versionCmd().exec().getVersion();
+        return Integer.parseInt(version.substring(0, version.indexOf('.'))) >= 26;
     }
 
     @Test
