@@ -130,7 +130,7 @@ final class PreDeploys {
             }
             repairs.add(name);
             warnings.add(
-                    "service %s is failing, so it is updated before %s, and keeps that update if it or the command fails"
+                    "service %s is failing, so it is updated before %s; that update is not rolled back if the service or the command then fails"
                             .formatted(name, commands));
         });
         draft.planned.stream()
