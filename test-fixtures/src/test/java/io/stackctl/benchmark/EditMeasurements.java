@@ -34,6 +34,7 @@ record EditMeasurements(ResultTable table, Member manager, ShopClient client) {
     /** Returns how the deploy differed from its plan. A plan assumes that the release works, so a mistake is only recorded. */
     private List<String> deploy(ShopEdit edit) throws IOException {
         String file = write(manager, edit.settings);
+        awaitStoppedTasks();
         var plan = PlanComparison.begin(manager, file);
         client.countOnceSteady();
         int failed = run(edit.title, edit.updateSeconds, edit.mustFail(), deploy(file));
@@ -52,7 +53,7 @@ record EditMeasurements(ResultTable table, Member manager, ShopClient client) {
         return ShopFiles.write(manager.host().directory(), settings).toString();
     }
 
-    /** An old task may still be draining when the deploy converges. */
+    /** An old task may still be draining when a deploy or a rollback converges. */
     private void awaitStoppedTasks() {
         Await.until(
                 "every service has exactly its replicas",
