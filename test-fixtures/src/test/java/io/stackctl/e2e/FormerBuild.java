@@ -23,8 +23,11 @@ final class FormerBuild {
     /** Version 1.3.0, which deletes the data that an import replaces. */
     static final String FORMAT_11 = "636efe1";
 
-    /** The latest release, 1.4.0, which writes log format 12. */
-    static final String PREVIOUS = "2f5b746";
+    /** Version 1.4.0, which does not judge a release by the ports on which its tasks listen. */
+    static final String FORMAT_12 = "2f5b746";
+
+    /** The latest release, 1.5.0, which writes log format 13. */
+    static final String PREVIOUS = "a3896ce";
 
     private FormerBuild() {}
 

@@ -32,6 +32,7 @@ class PreviousReleaseTest {
                 FormerBuild.FORMAT_9,
                 FormerBuild.FORMAT_10,
                 FormerBuild.FORMAT_11,
+                FormerBuild.FORMAT_12,
                 FormerBuild.PREVIOUS
             })
     void bothVersionsWorkTogetherAndNewConditionsWaitForTheLastManager(String commit) throws Exception {

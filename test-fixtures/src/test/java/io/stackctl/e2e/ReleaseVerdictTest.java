@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The verdict on a release of Node.js behind nginx agrees with what a client sees. The correct releases also run on the
- * previous version, at the same time, so that a busy machine slows both down alike.
+ * The verdict on a release of Node.js behind nginx agrees with what a client sees. The correct releases also run on
+ * version 1.4.0, at the same time, so that a busy machine slows both down alike.
  */
 @Tag("cluster")
 @Tag("exclusive")
@@ -56,7 +56,7 @@ class ReleaseVerdictTest {
 
     @BeforeAll
     void start() {
-        Path tree = FormerBuild.of(FormerBuild.PREVIOUS);
+        Path tree = FormerBuild.of(FormerBuild.FORMAT_12);
         site = new NodeJsSite(LabCluster.found(1, 1));
         sites.add(site);
         previous = new NodeJsSite(LabCluster.found(Lab.start(2), 1, tree));

@@ -64,7 +64,8 @@ class ReleasedNodesTest {
         "34f3b21, shop_db, true",
         "15e10af, shop_db, true",
         "636efe1, shop_db, true",
-        "2f5b746, shop_db, true"
+        "2f5b746, shop_db, true",
+        "a3896ce, shop_db, true"
     })
     void theStacksAreUnchangedAndTheirServicesFindTheirVolumes(String commit, String service, boolean hasProject)
             throws IOException {
@@ -108,7 +109,7 @@ class ReleasedNodesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"32895a6", "34f3b21", "15e10af", "636efe1", "2f5b746"})
+    @ValueSource(strings = {"32895a6", "34f3b21", "15e10af", "636efe1", "2f5b746", "a3896ce"})
     void aBackupFileAndARepositoryBringBackTheData(String commit, @TempDir Path repository) throws IOException {
         var release = RELEASED.resolve(commit);
         Commands.require(

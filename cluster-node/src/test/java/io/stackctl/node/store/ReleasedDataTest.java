@@ -31,7 +31,8 @@ class ReleasedDataTest {
         "34f3b21, 9, 5",
         "15e10af, 10, 5",
         "636efe1, 11, 5",
-        "2f5b746, 12, 5"
+        "2f5b746, 12, 5",
+        "a3896ce, 13, 5"
     })
     void theLogAndTheBackupHoldTheCluster(String release, int format, int services) throws Exception {
         var files = RELEASED.resolve(release);

@@ -14,7 +14,7 @@ public final class ReaderFormat {
     private static final int FIRST_FORMAT = 1;
 
     /** The newest format that this build knows, in the CLI and in the daemon. */
-    public static final int NEWEST = 13;
+    public static final int NEWEST = 14;
 
     private static final Metadata.Key<String> KEY =
             Metadata.Key.of("stackctl-reads-format", Metadata.ASCII_STRING_MARSHALLER);
