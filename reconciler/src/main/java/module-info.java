@@ -5,41 +5,48 @@ import org.jspecify.annotations.NullMarked;
  * in it can use an I/O, networking, clock or logging library.
  */
 @NullMarked
-@SuppressWarnings({
-    "requires-automatic", // RecordBuilder declares its module name only in its manifest.
-    "module" // The target of the qualified exports is compiled after this module.
-})
+@SuppressWarnings("requires-automatic") // RecordBuilder declares its module name only in its manifest.
 module io.stackctl.reconciler {
     requires static transitive org.jspecify;
     requires static io.soabase.recordbuilder.core;
     requires static java.compiler; // For @Generated.
 
+    exports io.stackctl.backup;
+    exports io.stackctl.cluster;
+    exports io.stackctl.cluster.format;
+    exports io.stackctl.cluster.lineage;
+    exports io.stackctl.cluster.reason;
+    exports io.stackctl.cluster.standby;
+    exports io.stackctl.event;
+    exports io.stackctl.identity;
+    exports io.stackctl.inspect;
+    exports io.stackctl.option;
+    exports io.stackctl.outage;
+    exports io.stackctl.plan;
+    exports io.stackctl.plan.rules;
+    exports io.stackctl.policy;
+    exports io.stackctl.port;
+    exports io.stackctl.problem;
+    exports io.stackctl.reconcile;
+    exports io.stackctl.rehearsal;
+    exports io.stackctl.release;
+    exports io.stackctl.release.history;
+    exports io.stackctl.release.rollback;
+    exports io.stackctl.release.run;
+    exports io.stackctl.report;
+    exports io.stackctl.rollout;
+    exports io.stackctl.schedule;
     exports io.stackctl.spec;
     exports io.stackctl.spec.archive;
+    exports io.stackctl.spec.backup;
     exports io.stackctl.spec.limits;
-    exports io.stackctl.cluster;
-    exports io.stackctl.release;
-    exports io.stackctl.plan;
-    exports io.stackctl.policy;
-    exports io.stackctl.schedule;
-    exports io.stackctl.volume;
-    exports io.stackctl.reconcile;
-    exports io.stackctl.inspect;
-    exports io.stackctl.event;
+    exports io.stackctl.spec.project;
+    exports io.stackctl.spec.standby;
+    exports io.stackctl.spec.standby.rules;
+    exports io.stackctl.standby;
+    exports io.stackctl.storage;
     exports io.stackctl.template;
+    exports io.stackctl.text;
     exports io.stackctl.view;
-    exports io.stackctl.option to
-            io.stackctl.compose;
-    exports io.stackctl.plan.rules to
-            io.stackctl.compose;
-    exports io.stackctl.spec.backup to
-            io.stackctl.compose;
-    exports io.stackctl.spec.project to
-            io.stackctl.compose;
-    exports io.stackctl.spec.standby to
-            io.stackctl.compose;
-    exports io.stackctl.spec.standby.rules to
-            io.stackctl.compose;
-    exports io.stackctl.text to
-            io.stackctl.compose;
+    exports io.stackctl.volume;
 }

@@ -1,5 +1,6 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.copy.StackCopy;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,10 +9,20 @@ import java.util.Optional;
  *
  * @param revisions oldest first, at most {@link Limits#STACK_REVISIONS_MOST}; the last is the current revision
  * @param removing whether its services are being removed; the stack is deleted with the last service
+ * @param acceptances the latest accepted hazards, oldest first
  */
-public record Stack(StackId id, String name, List<StackRevision> revisions, boolean removing) {
+public record Stack(
+        StackId id, String name, List<StackRevision> revisions, boolean removing, List<Acceptance> acceptances) {
+    private static final int MAX_ACCEPTANCES = 100;
+
     public Stack {
         revisions = List.copyOf(revisions);
+        acceptances = List.copyOf(acceptances);
+    }
+
+    /** Creates a stack of which nothing is known but its revisions. */
+    public Stack(StackId id, String name, List<StackRevision> revisions, boolean removing) {
+        this(id, name, revisions, removing, List.of());
     }
 
     public Optional<StackRevision> current() {
@@ -27,12 +38,19 @@ public record Stack(StackId id, String name, List<StackRevision> revisions, bool
     }
 
     public Stack withRevisions(List<StackRevision> others) {
-        return new Stack(id, name, others, removing);
+        return StackCopy.of(this).revisions(others).build();
+    }
+
+    /** Keeps the newest of them, up to a limit. */
+    public Stack withAcceptances(List<Acceptance> others) {
+        return StackCopy.of(this)
+                .acceptances(others.subList(Math.max(0, others.size() - MAX_ACCEPTANCES), others.size()))
+                .build();
     }
 
     /** Returns a copy that is marked for removal. */
     public Stack markedForRemoval() {
-        return new Stack(id, name, revisions, true);
+        return StackCopy.of(this).removing(true).build();
     }
 
     /** @deprecated Use {@link #markedForRemoval}. */

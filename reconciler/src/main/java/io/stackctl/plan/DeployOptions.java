@@ -4,6 +4,7 @@ import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.StackRevision;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param renewAnonymousVolumes whether to give services new, empty anonymous volumes instead of reusing their existing
  *     ones
  * @param timeout how long the tasks of a project have to become healthy; empty for each service's progress deadline
+ * @param accepted the tokens of the hazards that the client accepts
  */
 public record DeployOptions(
         boolean prune,
@@ -27,7 +29,8 @@ public record DeployOptions(
         int keep,
         Optional<CanarySize> canary,
         boolean renewAnonymousVolumes,
-        Optional<Duration> timeout) {
+        Optional<Duration> timeout,
+        List<String> accepted) {
     /**
      * In place of a plan's ID, accepts any plan without a {@link DataLoss} or a {@link SettingLoss}. A manager that does
      * not know this value refuses every plan as stale, so it never applies a loss either.
@@ -36,6 +39,7 @@ public record DeployOptions(
 
     public DeployOptions {
         keep = Math.clamp(keep, 1, Limits.STACK_REVISIONS_MOST);
+        accepted = List.copyOf(accepted);
     }
 
     /** Creates options without a timeout. */
@@ -47,7 +51,16 @@ public record DeployOptions(
             int keep,
             Optional<CanarySize> canary,
             boolean renewAnonymousVolumes) {
-        this(prune, allowPending, reviewed, onFailure, keep, canary, renewAnonymousVolumes, Optional.empty());
+        this(
+                prune,
+                allowPending,
+                reviewed,
+                onFailure,
+                keep,
+                canary,
+                renewAnonymousVolumes,
+                Optional.empty(),
+                List.of());
     }
 
     /** Creates options that do not recreate anonymous volumes. */

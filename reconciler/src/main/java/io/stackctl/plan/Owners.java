@@ -14,10 +14,10 @@ import java.util.stream.Stream;
  * Looks up objects and their owners by name. Objects that are being removed have released their names, so a new object
  * can coexist with them.
  */
-final class Owners {
+public final class Owners {
     private Owners() {}
 
-    static Optional<Stack> stack(ClusterState state, String name) {
+    public static Optional<Stack> stack(ClusterState state, String name) {
         return state.stacks()
                 .values()
                 .filter(stack -> !stack.removing() && stack.name().equals(name))
@@ -30,7 +30,7 @@ final class Owners {
                 && state.stacks().get(owner.get()).map(Stack::removing).orElse(true);
     }
 
-    static Optional<String> name(ClusterState state, Optional<StackId> owner) {
+    public static Optional<String> name(ClusterState state, Optional<StackId> owner) {
         return owner.flatMap(id -> state.stacks().get(id)).map(Stack::name);
     }
 

@@ -282,7 +282,8 @@ final class RevisionPlanner {
                 PlacementPreview.NOTHING,
                 warnings,
                 draft.changes,
-                to == from ? List.of() : DataLosses.of(draft)));
+                to == from ? List.of() : DataLosses.of(draft),
+                List.of()));
     }
 
     /** The networks of the old revision and of kept repairs, and networks that have since replaced them under the same name. */

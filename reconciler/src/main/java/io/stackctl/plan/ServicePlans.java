@@ -96,11 +96,7 @@ public final class ServicePlans {
     public static List<String> warnings(
             ClusterState before, ServiceSpec requested, Outcome.Accepted accepted, boolean partOfDeploy) {
         ClusterState after = before.with(accepted.changes());
-        Service service = accepted.service();
-        Optional<Service> live = before.services().get(service.id());
-        var draft = draft(before, requested, service.stack(), true, automaticContext(before.at()));
-        draft.planned.add(new PlannedService(live, live.map(before::spec), service, after.spec(service)));
-        draft.changes.addAll(accepted.changes());
+        var draft = draftOf(before, after, requested, accepted);
         var warnings = new ArrayList<>(
                 partOfDeploy
                         ? OverriddenChanges.warnings(draft)
@@ -111,6 +107,22 @@ public final class ServicePlans {
         }
         warnings.addAll(ChangeWarnings.of(draft, after, List.of(requested)));
         return warnings;
+    }
+
+    /** The hazards of a service's creation or update. */
+    public static List<Hazard> hazards(ClusterState before, ServiceSpec requested, Outcome.Accepted accepted) {
+        ClusterState after = before.with(accepted.changes());
+        return Hazards.of(draftOf(before, after, requested, accepted), after);
+    }
+
+    private static PlanDraft draftOf(
+            ClusterState before, ClusterState after, ServiceSpec requested, Outcome.Accepted accepted) {
+        Service service = accepted.service();
+        Optional<Service> live = before.services().get(service.id());
+        var draft = draft(before, requested, service.stack(), true, automaticContext(before.at()));
+        draft.planned.add(new PlannedService(live, live.map(before::spec), service, after.spec(service)));
+        draft.changes.addAll(accepted.changes());
+        return draft;
     }
 
     /** The warning for a change that becomes part of an unfinished release; empty for any other change. */

@@ -13,6 +13,7 @@ import java.util.List;
  * @param warnings the warnings to show to the user
  * @param changes the transaction that applies the plan; empty if there is nothing to do
  * @param dataLoss the stored data that services can no longer reach afterwards
+ * @param hazards the harm that the plan would do, whether or not it is accepted
  */
 public record StackPlan(
         String stack,
@@ -24,7 +25,8 @@ public record StackPlan(
         PlacementPreview placement,
         List<String> warnings,
         List<Change> changes,
-        List<DataLoss> dataLoss) {
+        List<DataLoss> dataLoss,
+        List<Hazard> hazards) {
     /** The numbers of objects that a plan creates, changes and removes, and of tasks that it restarts. */
     public record Summary(int create, int change, int restartedTasks, int remove) {}
 
@@ -34,6 +36,7 @@ public record StackPlan(
         warnings = List.copyOf(warnings);
         changes = List.copyOf(changes);
         dataLoss = List.copyOf(dataLoss);
+        hazards = List.copyOf(hazards);
     }
 
     /** Creates a plan that loses no data. */
@@ -47,7 +50,7 @@ public record StackPlan(
             PlacementPreview placement,
             List<String> warnings,
             List<Change> changes) {
-        this(stack, id, from, to, steps, drift, placement, warnings, changes, List.of());
+        this(stack, id, from, to, steps, drift, placement, warnings, changes, List.of(), List.of());
     }
 
     /** Creates a plan without warnings. */
@@ -61,6 +64,10 @@ public record StackPlan(
             PlacementPreview placement,
             List<Change> changes) {
         this(stack, id, from, to, steps, drift, placement, List.of(), changes);
+    }
+
+    public StackPlan withHazards(List<Hazard> others) {
+        return new StackPlan(stack, id, from, to, steps, drift, placement, warnings, changes, dataLoss, others);
     }
 
     /** Whether the plan changes nothing: it creates no revision and affects no task. */

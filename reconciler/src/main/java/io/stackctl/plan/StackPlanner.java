@@ -103,7 +103,9 @@ public final class StackPlanner {
                     Drifts.of(draft),
                     new PlacementPreview(List.of(), List.of(), placement.volumes()),
                     warnings(draft, after),
-                    withoutRollbackStatus(draft, restarts(draft), applies));
+                    withoutRollbackStatus(draft, restarts(draft), applies),
+                    List.of(),
+                    List.of());
         }
         var preDeploys = new PreDeploys(draft);
         var changes = preDeploys.changes(stack(draft, revision(draft, from + 1, preDeploys.deferredUpdate())));
@@ -119,7 +121,8 @@ public final class StackPlanner {
                 Stream.concat(warnings(draft, after).stream(), preDeploys.warnings.stream())
                         .toList(),
                 withoutRollbackStatus(draft, changes, applies),
-                DataLosses.of(draft));
+                DataLosses.of(draft),
+                Hazards.of(draft, after));
     }
 
     /** As in swarm mode, a service that already matches the file no longer reports its last rollback. */
@@ -229,7 +232,9 @@ public final class StackPlanner {
                 draft.stack().map(Stack::revisions).orElse(List.of()),
                 revision,
                 draft.options().keep());
-        return new Stack(draft.stackId(), draft.spec().name(), revisions, false);
+        return draft.stack()
+                .map(stack -> stack.withRevisions(revisions))
+                .orElseGet(() -> new Stack(draft.stackId(), draft.spec().name(), revisions, false));
     }
 
     private static StackRevision revision(PlanDraft draft, long number, Optional<StackRevision.Rest> deferred) {

@@ -64,6 +64,11 @@ public final class StepwiseDeploy {
             return changes;
         }
         Stack stack = Owners.stack(before, name)
+                .map(found -> found.withAcceptances(before.with(changes)
+                        .stacks()
+                        .get(found.id())
+                        .orElseThrow()
+                        .acceptances()))
                 .orElseGet(() -> new Stack(new StackId(context.ids().next()), name, List.of(), false));
         var deploy = new StepwiseDeploy(before, changes, stack, context);
         deploy.adopt();

@@ -119,7 +119,8 @@ public record RehearsedPlan(StackPlan plan, Forecast forecast) {
                         placement,
                         plan.warnings(),
                         plan.changes(),
-                        plan.dataLoss()),
+                        plan.dataLoss(),
+                        plan.hazards()),
                 forecast);
     }
 

@@ -45,6 +45,7 @@ final class ErrorReport {
                 ExitCode.ERROR;
             case CANNOT_BE_PLACED -> ExitCode.CANNOT_BE_PLACED;
             case LOCKED, STALE_PLAN -> ExitCode.CONFLICT;
+            case HAZARD -> ExitCode.HAZARD;
         };
     }
 }

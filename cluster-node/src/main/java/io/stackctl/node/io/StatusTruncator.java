@@ -43,8 +43,11 @@ public final class StatusTruncator implements ServerInterceptor {
         var problem = trailers.get(ProblemTrailer.KEY);
         int remaining = maxBytes - (problem == null ? 0 : base64Size(problem.getSerializedSize()));
         if (problem != null && remaining < encodedSize(description)) {
-            var withoutDetails =
-                    problem.toBuilder().clearDetails().clearViolations().build();
+            var withoutDetails = problem.toBuilder()
+                    .clearDetails()
+                    .clearViolations()
+                    .clearHazards()
+                    .build();
             trailers.discardAll(ProblemTrailer.KEY);
             trailers.put(ProblemTrailer.KEY, withoutDetails);
             remaining = maxBytes - base64Size(withoutDetails.getSerializedSize());

@@ -7,6 +7,7 @@
     Node.class,
     Node.Description.class,
     Service.class,
+    Stack.class,
     StackRevision.class,
     Status.class,
     Task.class,
@@ -20,6 +21,7 @@
         addStaticBuilder = false)
 package io.stackctl.cluster.copy;
 
+import io.stackctl.cluster.Stack;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;

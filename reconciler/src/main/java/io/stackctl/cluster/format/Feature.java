@@ -79,7 +79,9 @@ public enum Feature {
     /** A drain moves a project's server whose file has no {@code restart} key. */
     DRAINED_SERVERS(13),
     /** A manager accepts temporary secrets, configs and uploads for a one-off service, and removes them afterward. */
-    RUN_CONTENTS(13);
+    RUN_CONTENTS(13),
+    /** The manager refuses a change with a hazard that was not accepted. */
+    HAZARDS(14);
 
     private final int format;
 

@@ -57,6 +57,7 @@ public final class PlanCodec {
                         .addAllNodes(volume.nodes())
                         .addAllNewNodes(volume.newNodes())));
         plan.dataLoss().forEach(loss -> message.addDataLoss(toMessage(loss)));
+        message.addAllHazards(HazardCodec.toMessages(plan.hazards()));
         return message.build();
     }
 
@@ -83,7 +84,8 @@ public final class PlanCodec {
                                         volume.getName(), volume.getNodesList(), volume.getNewNodesList()))),
                 List.of(),
                 List.of(),
-                Decoding.each(message.getDataLossList(), PlanCodec::read));
+                Decoding.each(message.getDataLossList(), PlanCodec::read),
+                HazardCodec.fromMessages(message.getHazardsList()));
     }
 
     public static DataLossMessage toMessage(DataLoss loss) {

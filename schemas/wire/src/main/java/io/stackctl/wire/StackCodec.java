@@ -1,5 +1,6 @@
 package io.stackctl.wire;
 
+import io.stackctl.cluster.Acceptance;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ConfigId;
 import io.stackctl.cluster.NetworkId;
@@ -10,6 +11,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.view.StackPhase;
+import io.stackctl.wire.proto.AcceptanceMessage;
 import io.stackctl.wire.proto.RevisionOriginMessage;
 import io.stackctl.wire.proto.StackMessage;
 import io.stackctl.wire.proto.StackOnFailureMessage;
@@ -47,6 +49,12 @@ public final class StackCodec {
                 .setName(stack.name())
                 .setRemoving(stack.removing());
         stack.revisions().forEach(revision -> message.addRevisions(toMessage(revision)));
+        stack.acceptances()
+                .forEach(acceptance -> message.addAcceptances(AcceptanceMessage.newBuilder()
+                        .setAt(Scalars.toMessage(acceptance.at()))
+                        .setAuthor(acceptance.author())
+                        .setCaller(acceptance.caller())
+                        .addAllTokens(acceptance.tokens())));
         return message.build();
     }
 
@@ -59,7 +67,16 @@ public final class StackCodec {
                 new StackId(message.getId()),
                 message.getName(),
                 Decoding.each(message.getRevisionsList(), StackCodec::read),
-                message.getRemoving());
+                message.getRemoving(),
+                Decoding.each(message.getAcceptancesList(), StackCodec::read));
+    }
+
+    private static Acceptance read(AcceptanceMessage message) throws DecodeException {
+        return new Acceptance(
+                Scalars.fromMessage(message.getAt()),
+                message.getAuthor(),
+                message.getCaller(),
+                message.getTokensList());
     }
 
     public static StackRevisionMessage toMessage(StackRevision revision) {

@@ -41,6 +41,7 @@ final class RequestMessages {
                 .setCommandId(command.value())
                 .setStack(SpecCodec.toMessage(deploy.stack()))
                 .setPrune(deploy.prune())
+                .addAllAccept(deploy.settings().accepted())
                 .addAllSkippedServices(deploy.settings().skippedServices())
                 .addAllStatedRollbackOrders(deploy.settings().statedRollbackOrders())
                 .setResolveImage(resolveImage(deploy.resolveImage()))
@@ -95,6 +96,8 @@ final class RequestMessages {
                 .setAllowPending(service.allowPending())
                 .addAllRegistryAuth(Pairs.toMessages(service.registryAuth()))
                 .setStart(service.start())
+                .addAllAccept(service.consent().tokens())
+                .setAuthor(service.consent().author())
                 .build();
     }
 

@@ -3,6 +3,7 @@ package io.stackctl.cli.client;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.plan.Consent;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** The requests that hold domain values, which {@link RequestMessages} encodes. */
 public final class Requests {
@@ -76,7 +78,8 @@ public final class Requests {
                     settings.timeout(),
                     settings.strictImages(),
                     settings.skippedServices(),
-                    settings.statedRollbackOrders()));
+                    settings.statedRollbackOrders(),
+                    settings.accepted()));
         }
 
         public Deploy withMessage(String other) {
@@ -135,6 +138,7 @@ public final class Requests {
      * @param strictImages whether a tag that cannot be resolved is an error
      * @param skippedServices the full names of the services that the files define but the deploy leaves as they are
      * @param statedRollbackOrders the full names of the services whose files set a rollback order
+     * @param accepted the tokens of the hazards that the user accepts
      */
     public record DeploySettings(
             String plan,
@@ -146,7 +150,8 @@ public final class Requests {
             Optional<Duration> timeout,
             boolean strictImages,
             List<String> skippedServices,
-            List<String> statedRollbackOrders) {
+            List<String> statedRollbackOrders,
+            List<String> accepted) {
         public DeploySettings(
                 String plan,
                 Optional<StackRevision.OnFailure> onFailure,
@@ -163,6 +168,7 @@ public final class Requests {
                     Optional.empty(),
                     false,
                     List.of(),
+                    List.of(),
                     List.of());
         }
 
@@ -177,7 +183,8 @@ public final class Requests {
                     timeout,
                     strictImages,
                     skippedServices,
-                    statedRollbackOrders);
+                    statedRollbackOrders,
+                    accepted);
         }
 
         /** Whether the managers would refuse the request while its images are not built or uploaded yet. */
@@ -196,7 +203,8 @@ public final class Requests {
                     timeout,
                     strict,
                     skippedServices,
-                    statedRollbackOrders);
+                    statedRollbackOrders,
+                    accepted);
         }
 
         public DeploySettings withTimeout(Optional<Duration> limit) {
@@ -210,7 +218,8 @@ public final class Requests {
                     limit,
                     strictImages,
                     skippedServices,
-                    statedRollbackOrders);
+                    statedRollbackOrders,
+                    accepted);
         }
 
         public DeploySettings skipping(List<String> services) {
@@ -224,7 +233,8 @@ public final class Requests {
                     timeout,
                     strictImages,
                     List.copyOf(services),
-                    statedRollbackOrders);
+                    statedRollbackOrders,
+                    accepted);
         }
 
         public DeploySettings withStatedRollbackOrders(List<String> services) {
@@ -238,7 +248,24 @@ public final class Requests {
                     timeout,
                     strictImages,
                     skippedServices,
-                    List.copyOf(services));
+                    List.copyOf(services),
+                    accepted);
+        }
+
+        /** Adds to the accepted hazards. */
+        public DeploySettings accepting(List<String> tokens) {
+            return new DeploySettings(
+                    plan,
+                    onFailure,
+                    revisionsToKeep,
+                    canary,
+                    inheritsPorts,
+                    renewAnonymousVolumes,
+                    timeout,
+                    strictImages,
+                    skippedServices,
+                    statedRollbackOrders,
+                    Stream.concat(accepted.stream(), tokens.stream()).distinct().toList());
         }
 
         public DeploySettings(
@@ -260,16 +287,31 @@ public final class Requests {
      * @param resolveImage whether the manager pins the image to its digest from the registry
      * @param registryAuth credentials by registry host
      * @param start whether to start the service if it was stopped
+     * @param consent the hazards that the user accepts
      */
     public record Service(
             ServiceSpec spec,
             boolean resolveImage,
             boolean allowPending,
             SortedMap<String, String> registryAuth,
-            boolean start) {
+            boolean start,
+            Consent consent) {
+        public Service withConsent(Consent other) {
+            return new Service(spec, resolveImage, allowPending, registryAuth, start, other);
+        }
+
         public Service(
                 ServiceSpec spec, boolean resolveImage, boolean allowPending, SortedMap<String, String> registryAuth) {
             this(spec, resolveImage, allowPending, registryAuth, false);
+        }
+
+        public Service(
+                ServiceSpec spec,
+                boolean resolveImage,
+                boolean allowPending,
+                SortedMap<String, String> registryAuth,
+                boolean start) {
+            this(spec, resolveImage, allowPending, registryAuth, start, Consent.NONE);
         }
 
         /** Omits the secret credentials. */

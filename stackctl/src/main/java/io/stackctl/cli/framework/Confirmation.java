@@ -27,6 +27,13 @@ public final class Confirmation {
 
     /** Like {@link #require}, for a command that names its own hosts and so may not affect the selected cluster. */
     public static void ask(CommandContext context, String text) throws CommandException {
+        if (!agrees(context, text)) {
+            throw CommandException.error("not confirmed, so nothing was changed; use --yes to skip the prompt");
+        }
+    }
+
+    /** Prints the text, and returns whether the next line of stdin is yes. */
+    static boolean agrees(CommandContext context, String text) {
         context.printNotice(text);
         context.terminal().err().print("Are you sure you want to continue? [y/N] ");
         context.terminal().flush();
@@ -44,8 +51,6 @@ public final class Confirmation {
         if (!context.terminal().inIsTerminal()) {
             context.printNotice("");
         }
-        if (!List.of("y", "yes").contains(input.toString().strip().toLowerCase(Locale.ROOT))) {
-            throw CommandException.error("not confirmed, so nothing was changed; use --yes to skip the prompt");
-        }
+        return List.of("y", "yes").contains(input.toString().strip().toLowerCase(Locale.ROOT));
     }
 }

@@ -15,6 +15,8 @@ public enum ExitCode {
     CANNOT_BE_PLACED(6),
     /** A lock is held, a plan is stale, or a newer deploy superseded this one. */
     CONFLICT(7),
+    /** The change has a hazard that was not accepted, so nothing was changed. */
+    HAZARD(8),
     INTERRUPTED(130);
 
     private final int number;

@@ -142,7 +142,8 @@ final class DeployRequests {
                         ? Optional.empty()
                         : Optional.of(new CanarySize(message.getCanary(), message.getCanaryPercent())),
                 message.getRenewAnonymousVolumes(),
-                timeout(message));
+                timeout(message),
+                message.getAcceptList());
     }
 
     private static Optional<Duration> timeout(DeployRequest message) {
@@ -173,7 +174,8 @@ final class DeployRequests {
                 message.hasGitRevision() ? Optional.of(message.getGitRevision()) : Optional.empty(),
                 origin(message),
                 DefaultRollbackOrders.of(
-                        stack, message.getStatedRollbackOrdersList(), ResponseFieldFilter.clientFormat()));
+                        stack, message.getStatedRollbackOrdersList(), ResponseFieldFilter.clientFormat()),
+                List.of());
     }
 
     private static RevisionOrigin origin(DeployRequest message) {

@@ -11,6 +11,7 @@ import io.stackctl.node.control.registry.UncheckedImages;
 import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.ServiceRequests;
+import io.stackctl.plan.Consent;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.DecodeException;
@@ -49,7 +50,8 @@ final class ServiceMessages {
                 new RequestId(message.getRequestId()),
                 resolved.spec(),
                 message.getOptions().getAllowPending(),
-                registryCredentials.encryptedCredentials(List.of(resolved.spec())));
+                registryCredentials.encryptedCredentials(List.of(resolved.spec())),
+                consent(message.getOptions()));
         return new Decoded<>(request, resolved.unchecked());
     }
 
@@ -69,8 +71,13 @@ final class ServiceMessages {
                 message.getOptions().getRecordUnchanged(),
                 !message.getPartOfStack().isEmpty(),
                 message.getOptions().getAllowPending(),
-                registryCredentials.encryptedCredentials(List.of(resolved.spec())));
+                registryCredentials.encryptedCredentials(List.of(resolved.spec())),
+                consent(message.getOptions()));
         return new Decoded<>(request, resolved.unchecked().withWarnings(registryCredentials.warnings()));
+    }
+
+    private static Consent consent(ServiceOptionsMessage options) {
+        return new Consent(options.getAcceptList(), options.getAuthor());
     }
 
     static ServiceRequests.Rollback read(RollbackServiceRequest message) {

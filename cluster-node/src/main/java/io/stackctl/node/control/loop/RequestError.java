@@ -1,5 +1,6 @@
 package io.stackctl.node.control.loop;
 
+import io.stackctl.plan.Hazard;
 import io.stackctl.policy.Violation;
 import java.util.List;
 
@@ -9,8 +10,10 @@ import java.util.List;
  * @param message the message for the user: what is wrong and how to fix it
  * @param details additional lines, such as a reason for each node
  * @param violations the settings that the details describe, if the deploy role's policy refused them
+ * @param hazards the hazards that the client has not accepted
  */
-public record RequestError(Kind kind, String message, List<String> details, List<Violation> violations) {
+public record RequestError(
+        Kind kind, String message, List<String> details, List<Violation> violations, List<Hazard> hazards) {
     /** The error category, for programs to act on. */
     public enum Kind {
         INVALID,
@@ -24,6 +27,8 @@ public record RequestError(Kind kind, String message, List<String> details, List
         CANNOT_BE_PLACED,
         /** The reviewed plan no longer matches what would be done. */
         STALE_PLAN,
+        /** The change would do harm that the client has not accepted. */
+        HAZARD,
         /** Another client holds the lock. */
         LOCKED,
         /** The caller's grant does not permit the change. */
@@ -35,6 +40,11 @@ public record RequestError(Kind kind, String message, List<String> details, List
     public RequestError {
         details = List.copyOf(details);
         violations = List.copyOf(violations);
+        hazards = List.copyOf(hazards);
+    }
+
+    public RequestError(Kind kind, String message, List<String> details, List<Violation> violations) {
+        this(kind, message, details, violations, List.of());
     }
 
     public RequestError(Kind kind, String message, List<String> details) {

@@ -1,5 +1,6 @@
 package io.stackctl.node.control.loop;
 
+import io.stackctl.cluster.Acceptance;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Stack;
@@ -7,7 +8,7 @@ import io.stackctl.cluster.StackRevision;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records the verified caller in the stack revisions that a request creates, whichever planner created them. */
+/** Records the verified caller in the stack revisions and acceptances that a request creates, whichever planner created them. */
 final class RevisionCallers {
     private RevisionCallers() {}
 
@@ -32,6 +33,11 @@ final class RevisionCallers {
                 .filter(old -> old.number() == current.number())
                 .findFirst();
         revisions.add(current.withCaller(existing.map(StackRevision::caller).orElse(caller)));
-        return stack.withRevisions(revisions);
+        List<Acceptance> earlier =
+                before.stacks().get(stack.id()).map(Stack::acceptances).orElse(List.of());
+        return stack.withRevisions(revisions)
+                .withAcceptances(stack.acceptances().stream()
+                        .map(acceptance -> earlier.contains(acceptance) ? acceptance : acceptance.withCaller(caller))
+                        .toList());
     }
 }

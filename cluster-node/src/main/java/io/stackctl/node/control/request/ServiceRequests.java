@@ -13,11 +13,14 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.plan.Consent;
+import io.stackctl.plan.Owners;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ServicePlans;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +51,8 @@ public final class ServiceRequests {
             RequestId id,
             ServiceSpec spec,
             boolean allowPending,
-            SortedMap<String, SortedMap<String, SealedLogin>> logins)
+            SortedMap<String, SortedMap<String, SealedLogin>> logins,
+            Consent consent)
             implements Request<Result> {
         @Override
         public String reason() {
@@ -63,12 +67,12 @@ public final class ServiceRequests {
             if (!DnsName.valid(spec.name())) {
                 return invalid("name must be valid as a DNS name component");
             }
-            return planned(
-                    ServicePlans.create(state, spec, allowPending, planContext(context)),
-                    state,
-                    Optional.of(spec),
-                    false,
-                    logins);
+            var outcome = ServicePlans.create(state, spec, allowPending, planContext(context));
+            return gated(
+                    planned(outcome, state, Optional.of(spec), false, logins),
+                    outcome,
+                    spec,
+                    gate(state, context, consent, spec));
         }
 
         @Override
@@ -90,7 +94,8 @@ public final class ServiceRequests {
             boolean recordNoOp,
             boolean partOfDeploy,
             boolean allowPending,
-            SortedMap<String, SortedMap<String, SealedLogin>> logins)
+            SortedMap<String, SortedMap<String, SealedLogin>> logins,
+            Consent consent)
             implements Request<Result> {
         @Override
         public String reason() {
@@ -110,7 +115,9 @@ public final class ServiceRequests {
             var outcome = start && live.get().stopped()
                     ? ServicePlans.updateAndStart(state, live.get(), basedOn, spec, allowPending, planContext)
                     : ServicePlans.update(state, live.get(), basedOn, spec, allowPending, planContext);
-            return planned(recordNoOpUpdate(live.get(), outcome), state, Optional.of(spec), partOfDeploy, logins);
+            var planned =
+                    planned(recordNoOpUpdate(live.get(), outcome), state, Optional.of(spec), partOfDeploy, logins);
+            return gated(planned, outcome, spec, gate(state, context, consent, spec));
         }
 
         /**
@@ -221,6 +228,21 @@ public final class ServiceRequests {
                                 warnings));
             }
         };
+    }
+
+    private static HazardGate gate(ClusterState state, Request.Context context, Consent consent, ServiceSpec spec) {
+        return new HazardGate(state, context.now(), consent.withLabelsOf(List.of(spec)));
+    }
+
+    private static Request.Planned<Result> gated(
+            Request.Planned<Result> planned, ServicePlans.Outcome outcome, ServiceSpec spec, HazardGate gate) {
+        if (planned instanceof Request.Planned.Accepted<Result> accepted
+                && outcome instanceof ServicePlans.Outcome.Accepted change) {
+            String stack = Owners.name(gate.before(), change.service().stack())
+                    .orElseGet(() -> spec.labels().getOrDefault(Namespace.LABEL, ""));
+            return gate.pass(accepted, ServicePlans.hazards(gate.before(), spec, change), stack);
+        }
+        return planned;
     }
 
     private static Request.Planned<Result> unknownServiceRefusal(ClusterState state, String nameOrId) {

@@ -11,8 +11,10 @@ import io.stackctl.node.control.loop.CronEvaluator;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.plan.Consent;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
+import io.stackctl.plan.Hazard;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Requests that deploy and remove whole stacks. Each request is one atomic transaction. */
 public final class StackRequests {
@@ -51,6 +54,7 @@ public final class StackRequests {
      * Deploys a stack.
      *
      * @param logins the registry credentials to store, by service and registry
+     * @param observed the hazards that only the nodes can see
      */
     public record Deploy(
             RequestId id,
@@ -62,8 +66,15 @@ public final class StackRequests {
             String message,
             Optional<String> gitRevision,
             RevisionOrigin origin,
-            DefaultRollbackOrders defaultOrders)
+            DefaultRollbackOrders defaultOrders,
+            List<Hazard> observed)
             implements Request<Deployed> {
+
+        public Deploy withObserved(List<Hazard> hazards) {
+            return new Deploy(
+                    id, stack, contents, logins, options, author, message, gitRevision, origin, defaultOrders, hazards);
+        }
+
         @Override
         public String reason() {
             return "deploy " + stack.name();
@@ -78,16 +89,26 @@ public final class StackRequests {
                 return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, problem.get()));
             }
             var planContext = new PlanContext(context.now(), context.ids(), author, message, gitRevision, origin);
+            var gate = new HazardGate(
+                    state, context.now(), new Consent(options.accepted(), author).withLabelsOf(stack.services()));
             return planned(
-                    StackPlanner.deploy(state, effectiveStack(state), options, contents, planContext),
-                    state,
-                    context.now(),
+                    withObservedHazards(
+                            StackPlanner.deploy(state, effectiveStack(state), options, contents, planContext)),
+                    gate,
                     logins);
         }
 
         /** Returns the exact plan that the deploy would apply to that state. */
         public io.stackctl.plan.Planned preview(ClusterState state) {
-            return preview(state, effectiveStack(state), options);
+            return withObservedHazards(preview(state, effectiveStack(state), options));
+        }
+
+        private io.stackctl.plan.Planned withObservedHazards(io.stackctl.plan.Planned planned) {
+            return planned instanceof io.stackctl.plan.Planned.Accepted(var plan)
+                    ? new io.stackctl.plan.Planned.Accepted(
+                            plan.withHazards(Stream.concat(plan.hazards().stream(), observed.stream())
+                                    .toList()))
+                    : planned;
         }
 
         private io.stackctl.plan.Planned preview(ClusterState state, StackSpec spec, DeployOptions chosen) {
@@ -104,7 +125,8 @@ public final class StackRequests {
                     options.keep(),
                     options.canary(),
                     options.renewAnonymousVolumes(),
-                    options.timeout());
+                    options.timeout(),
+                    options.accepted());
             return defaultOrders.keepIfUnchanged(stack, state, trial -> preview(state, trial, unreviewed));
         }
 
@@ -116,20 +138,23 @@ public final class StackRequests {
 
     private static Request.Planned<Deployed> planned(
             io.stackctl.plan.Planned planned,
-            ClusterState before,
-            Instant now,
+            HazardGate gate,
             SortedMap<String, SortedMap<String, SealedLogin>> logins) {
+        ClusterState before = gate.before();
         return switch (planned) {
             case io.stackctl.plan.Planned.Refused(var reasons) ->
                 new Request.Planned.Refused<>(PlanRefusals.refusal(reasons));
             case io.stackctl.plan.Planned.Accepted(var plan) ->
-                new Request.Planned.Accepted<>(
-                        LoginChanges.addTo(before, plan.changes(), logins),
-                        revision -> new Deployed(
-                                revision,
-                                Optional.of(plan),
-                                Optional.of(before.restoredAs(before.revision(), now)),
-                                Optional.empty()));
+                gate.pass(
+                        new Request.Planned.Accepted<>(
+                                LoginChanges.addTo(before, plan.changes(), logins),
+                                revision -> new Deployed(
+                                        revision,
+                                        Optional.of(plan),
+                                        Optional.of(before.restoredAs(before.revision(), gate.now())),
+                                        Optional.empty())),
+                        plan.hazards(),
+                        plan.stack());
         };
     }
 
@@ -148,8 +173,7 @@ public final class StackRequests {
             var planContext = new PlanContext(context.now(), context.ids(), author, message, Optional.empty());
             return planned(
                     StackRollback.forIntent(state, stack, intent, allowPending, planContext),
-                    state,
-                    context.now(),
+                    new HazardGate(state, context.now(), Consent.NONE),
                     Immutable.emptyMap());
         }
 

@@ -10,6 +10,7 @@ import io.stackctl.node.control.loop.Outcome;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.metrics.Activity;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.HazardCodec;
 import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.ViolationCodec;
 import io.stackctl.wire.proto.Problem;
@@ -140,6 +141,7 @@ public final class Replies {
                             .addAllViolations(refusal.violations().stream()
                                     .map(ViolationCodec::toMessage)
                                     .toList())
+                            .addAllHazards(HazardCodec.toMessages(refusal.hazards()))
                             .build());
         }
         return status(refusal.kind()).withDescription(refusal.message()).asException(trailers);
@@ -149,6 +151,7 @@ public final class Replies {
         return switch (kind) {
             case CANNOT_BE_PLACED -> ProblemKind.PROBLEM_KIND_CANNOT_BE_PLACED;
             case STALE_PLAN -> ProblemKind.PROBLEM_KIND_STALE_PLAN;
+            case HAZARD -> ProblemKind.PROBLEM_KIND_HAZARD;
             case LOCKED -> ProblemKind.PROBLEM_KIND_LOCKED;
             case OUT_OF_SEQUENCE -> ProblemKind.PROBLEM_KIND_OUT_OF_SEQUENCE;
             case NETWORK_EXISTS -> ProblemKind.PROBLEM_KIND_NETWORK_EXISTS;
@@ -168,7 +171,7 @@ public final class Replies {
             case INTERNAL -> Status.INTERNAL;
             case DENIED -> Status.PERMISSION_DENIED;
             case ALREADY_EXISTS, NETWORK_EXISTS, SERVICE_EXISTS -> Status.ALREADY_EXISTS;
-            case CONFLICT, OUT_OF_SEQUENCE, CANNOT_BE_PLACED, STALE_PLAN, LOCKED -> Status.FAILED_PRECONDITION;
+            case CONFLICT, OUT_OF_SEQUENCE, CANNOT_BE_PLACED, STALE_PLAN, LOCKED, HAZARD -> Status.FAILED_PRECONDITION;
         };
     }
 }

@@ -12,6 +12,7 @@ import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.fixtures.node.MemoryStore;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.plan.Consent;
 import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Reconciler;
 import io.stackctl.spec.Immutable;
@@ -55,7 +56,7 @@ class ClockStepTest {
                 .build()
                 .withSchedule(Optional.of(new Schedule("0 3 * * *", "UTC", Schedule.Overlap.ALLOW, 10)));
         Replies.await(loop.submitWhenLeader(
-                new ServiceRequests.Create(new RequestId("r"), job, true, Immutable.emptyMap()), LIMIT));
+                new ServiceRequests.Create(new RequestId("r"), job, true, Immutable.emptyMap(), Consent.NONE), LIMIT));
         awaitDue("2030-01-01T03:00:00Z");
     }
 

@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.ClusterException.Reason;
 import io.stackctl.cli.client.connection.TlsErrors;
+import io.stackctl.wire.HazardCodec;
 import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.ViolationCodec;
 import io.stackctl.wire.proto.Problem;
@@ -31,7 +32,9 @@ final class GrpcErrors {
                 .flatMap(found -> found.getViolationsList().stream())
                 .flatMap(message -> ViolationCodec.fromMessage(message).stream())
                 .toList();
-        return new ClusterException(reason, message(status), details, violations);
+        var hazards =
+                HazardCodec.fromMessages(problem.map(Problem::getHazardsList).orElse(List.of()));
+        return new ClusterException(reason, message(status), details, violations, hazards);
     }
 
     /** The transport's message when the other side closes the connection without a status. */
@@ -57,6 +60,7 @@ final class GrpcErrors {
     private static Optional<Reason> reason(Problem problem) {
         return switch (problem.getKind()) {
             case PROBLEM_KIND_CANNOT_BE_PLACED -> Optional.of(Reason.CANNOT_BE_PLACED);
+            case PROBLEM_KIND_HAZARD -> Optional.of(Reason.HAZARD);
             case PROBLEM_KIND_LOCKED -> Optional.of(Reason.LOCKED);
             case PROBLEM_KIND_STALE_PLAN -> Optional.of(Reason.STALE_PLAN);
             case PROBLEM_KIND_NOT_A_MANAGER, PROBLEM_KIND_NO_CLUSTER -> Optional.of(Reason.NO_CLUSTER);

@@ -1,5 +1,6 @@
 package io.stackctl.cli.client.connection;
 
+import io.stackctl.plan.Hazard;
 import io.stackctl.policy.Violation;
 import java.io.Serial;
 import java.util.List;
@@ -27,6 +28,8 @@ public final class ClusterException extends Exception {
         CANNOT_BE_PLACED,
         LOCKED,
         STALE_PLAN,
+        /** The change would do harm that was not accepted. */
+        HAZARD,
         OTHER
     }
 
@@ -38,6 +41,9 @@ public final class ClusterException extends Exception {
     @SuppressWarnings("serial") // As above.
     private final List<Violation> violations;
 
+    @SuppressWarnings("serial") // As above.
+    private final List<Hazard> hazards;
+
     public ClusterException(Reason reason, String message) {
         this(reason, message, List.of());
     }
@@ -47,7 +53,13 @@ public final class ClusterException extends Exception {
     }
 
     public ClusterException(Reason reason, String message, List<String> details, List<Violation> violations) {
+        this(reason, message, details, violations, List.of());
+    }
+
+    public ClusterException(
+            Reason reason, String message, List<String> details, List<Violation> violations, List<Hazard> hazards) {
         super(message);
+        this.hazards = List.copyOf(hazards);
         this.violations = List.copyOf(violations);
         this.reason = reason;
         this.details = List.copyOf(details);
@@ -65,5 +77,10 @@ public final class ClusterException extends Exception {
     /** The settings that the caller's role may not use. The details describe them too. */
     public List<Violation> violations() {
         return violations;
+    }
+
+    /** The hazards that were not accepted. */
+    public List<Hazard> hazards() {
+        return hazards;
     }
 }

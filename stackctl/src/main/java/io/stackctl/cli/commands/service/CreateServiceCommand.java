@@ -1,11 +1,13 @@
 package io.stackctl.cli.commands.service;
 
+import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.flags.ServiceFlags;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.SpecCustomizer;
 import io.stackctl.compose.model.ImageReference;
 import io.stackctl.convert.NewService;
+import io.stackctl.plan.Consent;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -60,7 +62,10 @@ public final class CreateServiceCommand implements Callable<Integer>, SpecCustom
         var spec = flags.applyTo(baseSpec(), context.environment());
         var request = options.request(context, spec, true);
         try (var client = context.connect()) {
-            var created = client.createService(request);
+            var created = options.accept.submit(
+                    context,
+                    tokens ->
+                            client.createService(request.withConsent(new Consent(tokens, StackInput.author(context)))));
             context.printLine(created.id());
             return new ServiceWait(context, client, options.wait)
                     .run("creation", created)

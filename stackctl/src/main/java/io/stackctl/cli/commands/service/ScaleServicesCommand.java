@@ -4,10 +4,13 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses.ServiceChangeResult;
 import io.stackctl.cli.compose.LocalProject;
+import io.stackctl.cli.compose.StackInput;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.wait.AwaitedService;
 import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.plan.Consent;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -37,6 +40,9 @@ public final class ScaleServicesCommand implements Callable<Integer> {
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
+
     public ScaleServicesCommand(CommandContext context) {
         this.context = context;
     }
@@ -47,7 +53,11 @@ public final class ScaleServicesCommand implements Callable<Integer> {
         var scaled = new ArrayList<ServiceChangeResult>();
         try (var client = context.connect()) {
             for (var target : replicaCounts.entrySet()) {
-                scaled.add(scale(client, LocalProject.service(context, client, target.getKey()), target.getValue()));
+                scaled.add(scale(
+                        client,
+                        LocalProject.service(context, client, target.getKey()),
+                        target.getValue(),
+                        scaled.isEmpty()));
                 context.printLine(target.getKey() + " scaled to " + target.getValue());
             }
             return new ServiceWait(context, client, wait)
@@ -76,7 +86,7 @@ public final class ScaleServicesCommand implements Callable<Integer> {
         return replicaCounts;
     }
 
-    private static ServiceChangeResult scale(ClusterClient client, String name, int replicas) throws Exception {
+    private ServiceChangeResult scale(ClusterClient client, String name, int replicas, boolean first) throws Exception {
         var live = ServiceNames.find(client, name);
         if (replicas > 0) {
             RunTemplate.requireRealService(live);
@@ -87,7 +97,11 @@ public final class ScaleServicesCommand implements Callable<Integer> {
                 false,
                 new TreeMap<>(),
                 live.service().stopped());
-        return client.updateService(live.service(), request);
+        return accept.submit(
+                context,
+                first ? "nothing was changed" : "service " + name + " was not changed",
+                tokens -> client.updateService(
+                        live.service(), request.withConsent(new Consent(tokens, StackInput.author(context)))));
     }
 
     private static ServiceSpec scaled(ServiceSpec spec, int replicas) throws CommandException {

@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.client.Requests;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.registry.RegistryCredentials;
@@ -15,6 +16,9 @@ import picocli.CommandLine.Option;
 final class ServiceOptions {
     @Mixin
     final WaitOptions wait = new WaitOptions();
+
+    @Mixin
+    final AcceptOption accept = new AcceptOption();
 
     @Option(
             names = "--no-resolve-image",

@@ -1,10 +1,12 @@
 package io.stackctl.cli.commands.service;
 
+import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.flags.ServiceFlags;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.SpecCustomizer;
 import io.stackctl.cli.wait.AwaitedService;
+import io.stackctl.plan.Consent;
 import io.stackctl.report.ServiceState;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -59,7 +61,10 @@ public final class UpdateServiceCommand implements Callable<Integer>, SpecCustom
             ServiceState live = ServiceNames.find(client, service);
             var spec = flags.applyTo(live.spec(), context.environment());
             var request = options.request(context, spec, flags.has("--image"));
-            var changed = client.updateService(live.service(), request);
+            var changed = options.accept.submit(
+                    context,
+                    tokens -> client.updateService(
+                            live.service(), request.withConsent(new Consent(tokens, StackInput.author(context)))));
             context.printLine(service);
             return new ServiceWait(context, client, options.wait)
                     .run(AwaitedService.UPDATE, changed)

@@ -10,6 +10,7 @@ import io.stackctl.cli.client.connection.ClassPreloading;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.PreparedDeploy;
 import io.stackctl.cli.compose.StackInput;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.AliasAware;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -29,7 +30,6 @@ import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.format.Feature;
-import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Subject;
@@ -37,7 +37,6 @@ import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.spec.standby.rules.StandbyConflicts;
 import io.stackctl.wire.LockHolder;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -62,18 +61,17 @@ import picocli.CommandLine.Parameters;
             "",
             "With --project, --timeout also affects the rollout: a new task that is still unhealthy when it expires "
                     + "fails the deploy, and a timeout above 10m stretches the progress deadline in proportion.",
-            "If the deploy would lose data or a setting, it shows that first and pauses for 10 seconds, in which Ctrl-C "
-                    + "changes nothing. It does not pause without a terminal, in CI, or with --detach or --plan.",
+            "A deploy that would do harm, such as detaching a volume, is refused until you accept it: at the prompt, "
+                    + "with --accept, or with x-accept in the file.",
             "Unlike deploy --detach, 'up -d --project' waits until the new containers have started, as Compose does. "
                     + "If they do not start, it warns and exits with code 0.",
             "--lock-wait also limits the wait for the pre-deploy commands of an earlier deploy.",
             "Exit codes: 0 converged, or the canary is serving; 3 rolled back; 4 failed and not rolled "
                     + "back; 5 timed out; 6 tasks cannot be placed; 7 stack locked, plan stale or deploy "
-                    + "superseded; 130 interrupted.",
+                    + "superseded; 8 a hazard was not accepted; 130 interrupted.",
             "After exit code 5 or 130, the rollout continues in the cluster."
         })
 public final class DeployCommand implements Callable<Integer>, ProjectCommand, GroupedOptions, AliasAware {
-    private static final Duration LOSS_PAUSE = Duration.ofSeconds(10);
 
     private final CommandContext context;
 
@@ -88,6 +86,9 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
 
     @Mixin
     private final LockOption lockOption = new LockOption();
+
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
 
     @Option(
             names = "--plan",
@@ -286,83 +287,28 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         prepared.checkSkippedServices(client);
         requireStandbySupport(client, request.stack());
         DeployBackups.warnOfMissingRepositories(context, client, request.stack());
-        var deployed = pausesBeforeLosses()
-                ? applyAfterShowingLosses(client, request, lock, printer)
-                : apply(client, request, lock, printer);
+        var hazards = HazardCheck.of(client);
+        var deployed = accept.submit(
+                context,
+                tokens -> apply(
+                        client, hazards, request.withSettings(request.settings().accepting(tokens)), lock, printer));
         prepared.honoredKeyNotes(deployed.steps()).forEach(context::printNotice);
         printResult(deployed);
         DataLossText.print(deployed.dataLoss(), context, wait, printer);
         return deployed;
     }
 
-    /** Whoever passes {@code --plan} has already seen the losses in that plan. */
-    private boolean pausesBeforeLosses() {
-        return !wait.detach && plan.isEmpty() && context.isPersonPresent();
-    }
-
-    private DeployResult applyAfterShowingLosses(
-            ClusterClient client, Requests.Deploy request, StackLock lock, ProgressPrinter printer) throws Exception {
-        // A backup runs commands in the stack and can stop its services, so it must wait for the review.
-        Optional<DeployResult> lossless = backup ? Optional.empty() : submitIfLossless(client, request, lock, printer);
-        if (lossless.isPresent()) {
-            return lossless.get();
-        }
-        LossReview review = review(client, request, printer);
-        if (review.isEmpty()) {
-            return apply(client, request, lock, printer);
-        }
-        try {
-            return review.omitFrom(apply(client, request.withPlan(review.plan()), lock, printer));
-        } catch (ClusterException failure) {
-            if (failure.reason() != ClusterException.Reason.STALE_PLAN) {
-                throw failure;
-            }
-            throw new ClusterException(
-                    failure.reason(),
-                    "stack " + stack + " or one of its images changed after the losses were shown;"
-                            + " nothing was deployed, so run the command again");
-        }
-    }
-
-    /** Lets the manager check for losses in the deploy's own request, so that the usual deploy needs no separate plan. */
-    private Optional<DeployResult> submitIfLossless(
-            ClusterClient client, Requests.Deploy request, StackLock lock, ProgressPrinter printer) throws Exception {
-        try {
-            return Optional.of(submit(client, request.withPlan(DeployOptions.ANY_LOSSLESS_PLAN), lock, printer));
-        } catch (ClusterException failure) {
-            if (failure.reason() != ClusterException.Reason.STALE_PLAN) {
-                throw failure;
-            }
-            return Optional.empty();
-        }
-    }
-
-    /** Finds the deploy's losses. If there are any, shows them and pauses. */
-    private LossReview review(ClusterClient client, Requests.Deploy request, ProgressPrinter printer) throws Exception {
-        try (var _ = onInterrupt(printer, "interrupted: nothing was changed")) {
-            var review = LossReview.of(client, request);
-            if (!review.isEmpty()) {
-                EnterPause.await(context.terminal().in(), LOSS_PAUSE, () -> announce(review, printer));
-            }
-            return review;
-        }
-    }
-
-    private void announce(LossReview review, ProgressPrinter printer) {
-        review.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
-        DataLossText.print(review.data(), context, wait, printer);
-        String prompt = "Nothing has changed yet. Deploying in " + LOSS_PAUSE.toSeconds()
-                + " seconds; press Ctrl-C to cancel, or Enter to continue now.";
-        if (wait.printsJson()) {
-            printer.showMessage(prompt, context.clock().instant());
-        } else {
-            context.printNotice(prompt);
-        }
-    }
-
-    private DeployResult apply(ClusterClient client, Requests.Deploy request, StackLock lock, ProgressPrinter printer)
+    private DeployResult apply(
+            ClusterClient client, HazardCheck hazards, Requests.Deploy request, StackLock lock, ProgressPrinter printer)
             throws Exception {
-        return submit(client, backup ? backUp(client, request, printer) : request, lock, printer);
+        if (!backup) {
+            return hazards.guard(request, guarded -> submit(client, guarded, lock, printer));
+        }
+        // A backup runs commands in the stack and can stop its services, so a refusal must come first.
+        try (var _ = onInterrupt(printer, "interrupted: nothing was changed")) {
+            hazards.requireAccepted(request);
+        }
+        return hazards.guard(backUp(client, request, printer), guarded -> submit(client, guarded, lock, printer));
     }
 
     /** An older leader would accept the standby's label, and ignore it. */

@@ -1,0 +1,56 @@
+package io.stackctl.node.control.request;
+
+import io.stackctl.cluster.Acceptance;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.format.Feature;
+import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.plan.Consent;
+import io.stackctl.plan.Hazard;
+import io.stackctl.plan.HazardText;
+import io.stackctl.plan.Owners;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Refuses a change whose hazards are not all accepted, and records in the stack who accepted them. It is open while a
+ * manager is older, so that the outcome does not depend on which manager leads.
+ */
+public record HazardGate(ClusterState before, Instant now, Consent consent) {
+    /** A refusal must fit in the metadata of a response. Any further hazards are listed once these are accepted. */
+    private static final int MAX_LISTED = 200;
+
+    /** Returns the change or its refusal. The history of the named stack, if it exists, records the consent. */
+    public <T> Request.Planned<T> pass(Request.Planned.Accepted<T> planned, List<Hazard> hazards, String stack) {
+        if (hazards.isEmpty() || !Feature.HAZARDS.existsIn(before.settings().format())) {
+            return planned;
+        }
+        List<Hazard> unaccepted = consent.unaccepted(hazards);
+        return unaccepted.isEmpty()
+                ? new Request.Planned.Accepted<>(withAcceptance(planned.changes(), hazards, stack), planned.reply())
+                : new Request.Planned.Refused<>(refusal(unaccepted));
+    }
+
+    /** The message is for the clients that can only show it, which are those that accept with a label. */
+    private static RequestError refusal(List<Hazard> unaccepted) {
+        List<Hazard> listed = unaccepted.stream().limit(MAX_LISTED).toList();
+        String message = "refused; nothing was changed\n" + String.join("\n", HazardText.withLabel(listed));
+        return new RequestError(RequestError.Kind.HAZARD, message, List.of(), List.of(), listed);
+    }
+
+    private List<Change> withAcceptance(List<Change> changes, List<Hazard> hazards, String name) {
+        Optional<Stack> stack = Owners.stack(before.with(changes), name);
+        if (stack.isEmpty()) {
+            return changes;
+        }
+        var acceptances = new ArrayList<>(stack.get().acceptances());
+        acceptances.add(new Acceptance(now, consent.author(), "", HazardText.tokens(hazards)));
+        var all = new ArrayList<>(changes);
+        all.add(new Change.PutStack(stack.get().withAcceptances(acceptances)));
+        return all;
+    }
+}

@@ -1,0 +1,24 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds the hazards of a deploy, or of a change to one service. A rollback has none of these, because nothing may block
+ * the way back.
+ */
+final class Hazards {
+    private Hazards() {}
+
+    /** @param after the state with the draft's changes */
+    static List<Hazard> of(PlanDraft draft, ClusterState after) {
+        if (draft.context().origin() instanceof RevisionOrigin.Imported) {
+            // The services already run in this way in the swarm.
+            return List.of();
+        }
+        var hazards = new ArrayList<Hazard>();
+        return hazards.stream().distinct().toList();
+    }
+}

@@ -1,0 +1,62 @@
+package io.stackctl.cli.framework;
+
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.plan.Hazard;
+import io.stackctl.plan.HazardText;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** {@code --accept}, and the question that takes its place when a person is present. */
+public final class AcceptOption {
+    /** The cluster can change while the person reads, and so can the hazards. */
+    private static final int MAX_QUESTIONS = 5;
+
+    /** A request that changes nothing if it fails with a hazard. */
+    public interface Attempt<T> {
+        T run(List<String> accepted) throws Exception;
+    }
+
+    @Option(
+            names = "--accept",
+            paramLabel = "TOKEN",
+            description = "Accept the hazard that a refusal names with this token; can be repeated")
+    private List<String> tokens = new ArrayList<>();
+
+    public List<String> tokens() {
+        return List.copyOf(tokens);
+    }
+
+    /** Runs the attempt, and runs it again if a person accepts its hazards. Otherwise a hazard exits with code 8. */
+    public <T> T submit(CommandContext context, Attempt<T> attempt) throws Exception {
+        return submit(context, "nothing was changed", attempt);
+    }
+
+    /** Like {@link #submit(CommandContext, Attempt)}. {@code effect} says what a refusal leaves as it is. */
+    public <T> T submit(CommandContext context, String effect, Attempt<T> attempt) throws Exception {
+        var accepted = new ArrayList<>(tokens);
+        for (int questions = 0; ; questions++) {
+            try {
+                return attempt.run(List.copyOf(accepted));
+            } catch (ClusterException refused) {
+                List<Hazard> hazards = refused.hazards();
+                if (hazards.isEmpty()) {
+                    throw refused;
+                }
+                String cluster = context.describeCluster();
+                String heading = "refused on " + cluster + "; " + effect + "\n";
+                if (!context.isPersonPresent() || questions == MAX_QUESTIONS) {
+                    throw new CommandException(
+                            ExitCode.HAZARD, heading + String.join("\n", HazardText.withOptions(hazards)));
+                }
+                String question = "This change would do harm on " + cluster + ":\n"
+                        + String.join("\n", HazardText.lines(hazards));
+                if (!Confirmation.agrees(context, question)) {
+                    throw new CommandException(
+                            ExitCode.HAZARD, heading + "  If this is intended, add: " + HazardText.options(hazards));
+                }
+                accepted.addAll(HazardText.tokens(hazards));
+            }
+        }
+    }
+}
