@@ -22,7 +22,8 @@ final class Binder {
                 bindSection(reader, "networks", ObjectBinder::network),
                 bindSection(reader, "volumes", ObjectBinder::volume),
                 bindSection(reader, "secrets", (key, object) -> ObjectBinder.fileObject(key, object, environment)),
-                bindSection(reader, "configs", (key, object) -> ObjectBinder.fileObject(key, object, environment)));
+                bindSection(reader, "configs", (key, object) -> ObjectBinder.fileObject(key, object, environment)),
+                reader.texts("x-accept"));
     }
 
     private static <T> SortedMap<String, T> bindSection(

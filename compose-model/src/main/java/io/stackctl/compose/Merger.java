@@ -40,12 +40,17 @@ final class Merger {
                         .map(baseValue -> mergeObjects(key, baseValue, entry.value()))
                         .orElse(entry.value());
                 merged = merged.with(key, value);
+            } else if (key.equals("x-accept")) {
+                var tokens = new ArrayList<>(ValueReader.of(base).items(key));
+                tokens.addAll(ValueReader.of(override).items(key));
+                merged =
+                        merged.with(key, new Yaml.Sequence(tokens, entry.value().span()));
             } else if (key.equals("name")) {
                 merged = (Yaml.Mapping) shallowMerge(
                         merged, Yaml.Mapping.of(List.of(entry), entry.key().span()));
             }
         }
-        return merged; // the versions are equal, and top-level extension fields come from the first file
+        return merged; // the versions are equal, and other top-level extension fields come from the first file
     }
 
     /**

@@ -14,9 +14,12 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.plan.Consent;
+import io.stackctl.plan.Hazard;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.view.StackPhase;
+import io.stackctl.wire.HazardCodec;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.ServiceCodec;
@@ -258,12 +261,25 @@ public final class FakeCluster implements AutoCloseable {
             }
         }
 
+        private List<Hazard> unaccepted(DeployRequest request) {
+            return new Consent(request.getAcceptList(), "").unaccepted(HazardCodec.fromMessages(plan.getHazardsList()));
+        }
+
         @Override
         public void deploy(DeployRequest request, StreamObserver<DeployReply> to) {
             deploys.add(request);
             tokens.add(request.getLockToken());
             if (!deployFailures.isEmpty()) {
                 to.onError(deployFailures.removeFirst().asException());
+            } else if (!unaccepted(request).isEmpty()) {
+                var trailers = new Metadata();
+                trailers.put(
+                        ProblemTrailer.KEY,
+                        Problem.newBuilder()
+                                .setKind(ProblemKind.PROBLEM_KIND_HAZARD)
+                                .addAllHazards(HazardCodec.toMessages(unaccepted(request)))
+                                .build());
+                to.onError(Status.FAILED_PRECONDITION.withDescription("refused").asException(trailers));
             } else if (stalePlans.contains(request.getPlanId())) {
                 var trailers = new Metadata();
                 trailers.put(

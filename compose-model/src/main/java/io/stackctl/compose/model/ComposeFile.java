@@ -2,6 +2,7 @@ package io.stackctl.compose.model;
 
 import io.stackctl.yaml.Yaml;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
  *
  * @param tree the same content as normalized YAML, for display
  * @param name the stack name in the file; a name on the command line takes precedence
+ * @param accepted the tokens of the hazards that {@code x-accept} lists
  */
 public record ComposeFile(
         Yaml.Mapping tree,
@@ -19,13 +21,15 @@ public record ComposeFile(
         SortedMap<String, Network> networks,
         SortedMap<String, Volume> volumes,
         SortedMap<String, FileObject> secrets,
-        SortedMap<String, FileObject> configs) {
+        SortedMap<String, FileObject> configs,
+        List<String> accepted) {
     public ComposeFile {
         services = copy(services);
         networks = copy(networks);
         volumes = copy(volumes);
         secrets = copy(secrets);
         configs = copy(configs);
+        accepted = List.copyOf(accepted);
     }
 
     /** Returns the secrets to store in the cluster, which excludes those that are used only to build images. */

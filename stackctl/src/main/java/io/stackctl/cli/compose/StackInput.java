@@ -207,6 +207,7 @@ public final class StackInput {
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
                 settings.renewingAnonymousVolumes(renewAnonymousVolumes)
                         .withStrictImages(strictImages)
+                        .accepting(file.accepted())
                         .withStatedRollbackOrders(statedRollbackOrders(stack, file))
                         .skipping(skipped));
         var fileToBuild = Optional.of(file).filter(_ -> reading.builds());

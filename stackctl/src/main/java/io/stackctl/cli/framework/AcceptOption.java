@@ -3,8 +3,10 @@ package io.stackctl.cli.framework;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.plan.Hazard;
 import io.stackctl.plan.HazardText;
+import io.stackctl.template.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** {@code --accept}, and the question that takes its place when a person is present. */
@@ -46,11 +48,9 @@ public final class AcceptOption {
                 String cluster = context.describeCluster();
                 String heading = "refused on " + cluster + "; " + effect + "\n";
                 if (!context.isPersonPresent() || questions == MAX_QUESTIONS) {
-                    throw new CommandException(
-                            ExitCode.HAZARD, heading + String.join("\n", HazardText.withOptions(hazards)));
+                    throw new CommandException(ExitCode.HAZARD, heading + text(HazardText.withOptions(hazards)));
                 }
-                String question = "This change would do harm on " + cluster + ":\n"
-                        + String.join("\n", HazardText.lines(hazards));
+                String question = "This change would do harm on " + cluster + ":\n" + text(HazardText.lines(hazards));
                 if (!Confirmation.agrees(context, question)) {
                     throw new CommandException(
                             ExitCode.HAZARD, heading + "  If this is intended, add: " + HazardText.options(hazards));
@@ -58,5 +58,10 @@ public final class AcceptOption {
                 accepted.addAll(HazardText.tokens(hazards));
             }
         }
+    }
+
+    /** The lines can hold paths and names from another user's deploy. */
+    private static String text(List<String> lines) {
+        return lines.stream().map(TerminalText::singleLine).collect(Collectors.joining("\n"));
     }
 }

@@ -9,6 +9,7 @@ enum OptionCategory {
     IMAGES("Image Options", "--build", "--push", "--resolve-image", "--strict-images", "--with-registry-auth"),
     RELEASE(
             "Release Options",
+            "--accept",
             "--allow-pending",
             "--backup",
             "--canary",

@@ -4,6 +4,7 @@ import io.stackctl.cli.output.Layout;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.report.ServiceState;
+import io.stackctl.template.TerminalText;
 import io.stackctl.template.Value;
 import java.time.Instant;
 import java.util.List;
@@ -35,11 +36,14 @@ public final class RevisionRows {
             "Result",
             "RESULT",
             "Message",
-            "MESSAGE");
+            "MESSAGE",
+            "Accepted",
+            "ACCEPTED");
 
     /** The format that lists a revision's changes below it. */
     public static final String WITH_CHANGES = "revision {{.Revision}}  {{.Result}}, {{.When}} by {{.Who}}"
-            + "{{if .Message}}: {{.Message}}{{end}}{{range .Changes}}\n    {{.}}{{end}}";
+            + "{{if .Message}}: {{.Message}}{{end}}{{if .Accepted}}\n    accepted {{.Accepted}}{{end}}"
+            + "{{range .Changes}}\n    {{.}}{{end}}";
 
     private RevisionRows() {}
 
@@ -68,6 +72,7 @@ public final class RevisionRows {
                         .put("GitRevision", revision.gitRevision().orElse(""))
                         .put("Result", result(stack, revision, services))
                         .put("Message", revision.message())
+                        .put("Accepted", String.join("; ", accepted(stack, revision)))
                         .row())
                 .toList();
     }
@@ -77,9 +82,35 @@ public final class RevisionRows {
      * too.
      */
     public static String authorAndCaller(StackRevision revision) {
-        return revision.caller().isEmpty()
-                ? revision.author()
-                : (revision.author() + " (" + revision.caller() + ")").strip();
+        return authorAndCaller(revision.author(), revision.caller());
+    }
+
+    private static String authorAndCaller(String author, String caller) {
+        return caller.isEmpty() ? author : (author + " (" + caller + ")").strip();
+    }
+
+    /** The default layout, with a column for accepted hazards if there are any. */
+    public static Layout layout(Stack stack) {
+        return stack.acceptances().isEmpty()
+                ? LAYOUT
+                : new Layout(LAYOUT.table() + "\t{{.Accepted}}", LAYOUT.quiet(), LAYOUT.raw(), LAYOUT.headers());
+    }
+
+    /** Who accepted which hazards, in the revision's deploy or in a change to a service before the next revision. */
+    public static List<String> accepted(Stack stack, StackRevision revision) {
+        Optional<Instant> next = stack.revisions().stream()
+                .filter(later -> later.number() > revision.number())
+                .map(StackRevision::at)
+                .findFirst();
+        return stack.acceptances().stream()
+                .filter(acceptance -> !acceptance.at().isBefore(revision.at()))
+                .filter(acceptance -> next.map(acceptance.at()::isBefore).orElse(true))
+                .map(acceptance -> {
+                    String who = authorAndCaller(acceptance.author(), acceptance.caller());
+                    return TerminalText.singleLine(
+                            String.join(", ", acceptance.tokens()) + " by " + (who.isEmpty() ? "a local client" : who));
+                })
+                .toList();
     }
 
     private static RowBuilder rowWithChanges(StackRevision revision, Map<Long, List<String>> changes) {

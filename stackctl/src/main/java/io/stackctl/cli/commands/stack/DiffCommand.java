@@ -5,6 +5,7 @@ import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClassPreloading;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.StackInput;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl diff -c docker-compose.yml demo",
             "  stackctl diff -c docker-compose.yml --exit-code -o markdown demo",
             "",
-            "Exit codes: 0 success; 2 there are changes (with --exit-code); 6 tasks cannot be placed.",
+            "Exit codes: 0 success; 2 there are changes (with --exit-code); 6 tasks cannot be placed. Hazards are listed, and do not change the code.",
             "The manager computes the plan with the same code that applies it. To apply exactly this "
                     + "plan, run stackctl deploy --plan ID with the same options."
         })
@@ -46,6 +47,9 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
 
     @Mixin
     private final StackInput input = new StackInput();
+
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
 
     @Option(names = "--allow-pending", description = "Show the plan even if no known node can run some tasks")
     private boolean allowPending;
@@ -103,7 +107,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
     @Override
     public Integer call() throws Exception {
         ClassPreloading.loadForFiles();
-        var settings = new Requests.DeploySettings("", Optional.empty(), 0);
+        var settings = new Requests.DeploySettings("", Optional.empty(), 0).accepting(accept.tokens());
         var prepared = input.prepare(context, stack, allowPending, "", settings);
         try (var client = context.connect()) {
             prepared.checkSkippedServices(client);
@@ -116,11 +120,13 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
                     .flatMap(List::stream)
                     .toList();
             var contents = showsContents() ? ContentDiffs.of(client, built, plan) : ContentDiffs.withheld(plan);
+            var hazards = new PlanHazards(
+                    HazardCheck.of(client).hazards(built.request(), plan), HazardCheck.consent(built.request()));
             context.print(
                     switch (planFormat) {
-                        case TEXT -> PlanPrinter.text(preview, notes, contents);
-                        case MARKDOWN -> PlanPrinter.markdown(preview, notes, showValues, contents);
-                        case JSON -> PlanJson.of(preview, notes);
+                        case TEXT -> PlanPrinter.text(preview, notes, contents, hazards);
+                        case MARKDOWN -> PlanPrinter.markdown(preview, notes, showValues, contents, hazards);
+                        case JSON -> PlanJson.of(preview, notes, hazards);
                     });
             return (exitCode && plan.to() != plan.from() ? ExitCode.CHANGES : ExitCode.SUCCESS).number();
         } catch (ClusterException refused) {

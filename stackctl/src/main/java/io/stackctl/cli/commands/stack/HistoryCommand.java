@@ -74,7 +74,8 @@ public final class HistoryCommand implements Callable<Integer>, ProjectCommand {
             context.print(
                     list.isDefault() && context.terminal().outIsTerminal()
                             ? screen(client, found.get())
-                            : listing.print(rows(client, found.get())));
+                            : (changes ? listing : list.listing(RevisionRows.layout(found.get())))
+                                    .print(rows(client, found.get())));
         }
         return ExitCode.SUCCESS.number();
     }

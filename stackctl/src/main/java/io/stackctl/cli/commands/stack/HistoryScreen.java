@@ -47,6 +47,7 @@ record HistoryScreen(StackReport report, Map<Long, List<String>> changes, boolea
                 Cells.lowercaseAgo(revision.at(), report.status().at()));
         var lines = new ArrayList<>(wrap(cells, who(revision)));
         lines.addAll(labeled("Message:", message(revision)));
+        RevisionRows.accepted(stack(), revision).forEach(text -> lines.addAll(labeled("Accepts:", text)));
         cause(revision).ifPresent(cause -> lines.addAll(labeled("Cause:", cause.summaryWithoutOutput())));
         lines.addAll(changeLines(changes.getOrDefault(revision.number(), List.of())));
         List<String> drifted = RevisionRows.changedSince(stack(), revision, services);

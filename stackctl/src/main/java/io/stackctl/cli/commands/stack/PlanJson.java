@@ -6,6 +6,7 @@ import io.stackctl.outage.Outage;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
+import io.stackctl.plan.Hazard;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.rehearsal.Forecast;
 import io.stackctl.template.Json;
@@ -22,7 +23,7 @@ final class PlanJson {
 
     private PlanJson() {}
 
-    static String of(Preview preview, List<String> notes) {
+    static String of(Preview preview, List<String> notes, PlanHazards hazards) {
         var plan = preview.plan();
         var json = new PlanJson()
                 .put("stack", Value.of(plan.stack()))
@@ -43,6 +44,7 @@ final class PlanJson {
                 .put("notes", items(notes, Value::of))
                 .put("warnings", items(preview.warnings(), Value::of))
                 .put("data_loss", items(plan.dataLoss(), PlanJson::loss))
+                .put("hazards", items(hazards.all(), hazard -> hazard(hazard, hazards.isAccepted(hazard))))
                 .put("unchecked", items(preview.uncheckedServices(), Value::of))
                 .put(
                         "volumes",
@@ -146,6 +148,16 @@ final class PlanJson {
                 .put("successor", valueOrNull(outage.successor()))
                 .put("remedy", valueOrNull(outage.remedy().map(Outage.Remedy::text)))
                 .put("message", Value.of(outage.message()))
+                .value();
+    }
+
+    private static Value hazard(Hazard hazard, boolean accepted) {
+        return new PlanJson()
+                .put("token", Value.of(hazard.token()))
+                .put("kind", Value.of(hazard.kind().text()))
+                .put("harm", Value.of(hazard.harm()))
+                .put("remedies", Value.of(hazard.remedies()))
+                .put("accepted", Value.of(accepted))
                 .value();
     }
 

@@ -48,15 +48,15 @@ public final class PlanPrinter {
 
     /** {@code notes} are messages about the compose files, printed with the other warnings. */
     public static String text(Preview preview, List<String> notes) {
-        return text(preview, notes, Map.of());
+        return text(preview, notes, Map.of(), PlanHazards.NONE);
     }
 
     /** {@code contents} has the lines to print below each changed config, by its name. */
-    static String text(Preview preview, List<String> notes, Map<String, List<String>> contents) {
+    static String text(Preview preview, List<String> notes, Map<String, List<String>> contents, PlanHazards hazards) {
+        var sections = new ArrayList<>(DataLossText.section(preview.plan().dataLoss()));
+        sections.addAll(hazards.lines());
         return new PlanPrinter(preview, notes, true, contents)
-                .print(DataLossText.section(preview.plan().dataLoss())).stream()
-                        .map(TerminalText::singleLine)
-                        .collect(Collectors.joining("\n", "", "\n"));
+                .print(sections).stream().map(TerminalText::singleLine).collect(Collectors.joining("\n", "", "\n"));
     }
 
     /**
@@ -64,16 +64,22 @@ public final class PlanPrinter {
      * free-text field changed but not its content.
      */
     static String markdown(
-            Preview preview, List<String> notes, boolean showValues, Map<String, List<String>> contents) {
+            Preview preview,
+            List<String> notes,
+            boolean showValues,
+            Map<String, List<String>> contents,
+            PlanHazards hazards) {
         var lines = new PlanPrinter(preview, notes, showValues, contents)
                 .print(List.of()).stream()
                         .map(line -> line.startsWith("~") ? "!" + line.substring(1) : line)
                         .toList();
         var losses = DataLossText.entries(preview.plan().dataLoss());
         return "### " + preview.plan().stack() + "\n\n" + Markdown.codeBlock("diff", lines)
-                + (losses.isEmpty()
-                        ? ""
-                        : "\n#### " + DataLossText.HEADING + "\n\n" + Markdown.codeBlock("diff", losses));
+                + markdownSection(DataLossText.HEADING, losses) + markdownSection("Hazards", hazards.lines());
+    }
+
+    private static String markdownSection(String heading, List<String> lines) {
+        return lines.isEmpty() ? "" : "\n#### " + heading + "\n\n" + Markdown.codeBlock("diff", lines);
     }
 
     /** Hides free text, because the progress of a rollback often ends up in a pipeline's log. */
@@ -91,8 +97,8 @@ public final class PlanPrinter {
         return printer.lines;
     }
 
-    /** Returns the lines of the plan. The {@code dataLoss} lines are inserted before the summary. */
-    private List<String> print(List<String> dataLoss) {
+    /** Returns the lines of the plan. The {@code sections} are inserted before the summary. */
+    private List<String> print(List<String> sections) {
         if (plan.to() == plan.from()) {
             lines.add(plan.stack() + "  revision " + plan.from() + ", "
                     + Expectation.unchangedMessage(uncheckedServices));
@@ -102,6 +108,7 @@ public final class PlanPrinter {
             addVolumes();
             lines.addAll(forecast.warnings());
             addDowntime();
+            lines.addAll(sections);
             return lines;
         }
         lines.add(plan.stack() + "  revision " + plan.from() + " -> " + plan.to() + " (not applied)");
@@ -111,7 +118,7 @@ public final class PlanPrinter {
         addVolumes();
         lines.addAll(forecast.placement());
         addDowntime();
-        lines.addAll(dataLoss);
+        lines.addAll(sections);
         var summary = plan.summary();
         lines.add("Plan: %d to create, %d to change (%s), %d to remove.   plan %s"
                 .formatted(summary.create(), summary.change(), forecast.totals(), summary.remove(), plan.id()));
