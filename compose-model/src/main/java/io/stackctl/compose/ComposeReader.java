@@ -99,8 +99,15 @@ final class ComposeReader {
                 .isPresent();
     }
 
-    private static Diagnostic diagnostic(YamlProblem problem) {
+    private Diagnostic diagnostic(YamlProblem problem) {
         Diagnostic diagnostic = Diagnostic.at(problem.span(), code(problem.kind()), problem.message());
+        if (problem.kind() == YamlProblem.Kind.EXTRA_TEXT) {
+            return diagnostic.asWarning();
+        }
+        if (problem.kind() == YamlProblem.Kind.EXTRA_DOCUMENT) {
+            return reading.toleratedByDocker(
+                    diagnostic.withLabel("move this document to its own file and pass both with `-c`, or remove it"));
+        }
         String note = problem.kind() == YamlProblem.Kind.DUPLICATE_KEY ? "first defined here" : "starts here";
         return problem.related().map(span -> diagnostic.withRelated(span, note)).orElse(diagnostic);
     }
@@ -117,7 +124,7 @@ final class ComposeReader {
             case DEPTH -> Code.YAML_DEPTH;
             case NUMBER -> Code.YAML_NUMBER;
             case TAG -> Code.YAML_TAG;
-            case EXTRA_DOCUMENT -> Code.EXTRA_DOCUMENT;
+            case EXTRA_DOCUMENT, EXTRA_TEXT -> Code.EXTRA_DOCUMENT;
         };
     }
 }

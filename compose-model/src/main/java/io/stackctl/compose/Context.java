@@ -24,6 +24,12 @@ record Context(
         return Optional.empty();
     }
 
+    /** Reports a mistake that {@code docker stack} overlooks: an error, or a warning under its rules. */
+    void reportMistake(Span span, Code code, String message, String label) {
+        diagnostics.add(
+                reading.toleratedByDocker(Diagnostic.at(span, code, message).withLabel(label)));
+    }
+
     void warn(Span span, Code code, String message, String label) {
         diagnostics.add(Diagnostic.at(span, code, message).withLabel(label));
     }

@@ -37,7 +37,7 @@ final class ExtensionKeys {
     private ExtensionKeys() {}
 
     /** Returns the key of stackctl that this key is, or that it probably misspells. */
-    private static Optional<String> intended(String written) {
+    static Optional<String> intended(String written) {
         if (!written.startsWith(PREFIX)) {
             return Optional.empty();
         }

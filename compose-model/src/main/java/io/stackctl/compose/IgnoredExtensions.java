@@ -1,6 +1,7 @@
 package io.stackctl.compose;
 
 import io.stackctl.diagnostic.Code;
+import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.yaml.ScalarValue;
 import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
@@ -10,7 +11,8 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Warns about {@code x-} keys that are meant for stackctl but have no effect as they are written. It checks each file
+ * Reports {@code x-} keys that are meant for stackctl but have no effect as they are written: with an error if the value
+ * confirms that, and with a warning if the key may belong to another tool. It checks each file
  * before normalization drops such keys. It follows the schema, so it never takes a name that the user chose, such as a
  * label, for a key, and never looks into the values of other tools.
  */
@@ -73,7 +75,29 @@ final class IgnoredExtensions {
         ExtensionKeys.correction(key.name(), List.copyOf(keys.propertyNames()))
                 .filter(_ -> !isMetadata(entry))
                 .filter(_ -> path.length() > 0 || !definesAnchor(entry.value(), key.span()))
-                .ifPresent(correction -> warn(key, place, correction));
+                .ifPresent(correction -> {
+                    if (isCertainlyOurs(entry, path)) {
+                        refuse(key, place, correction);
+                    } else {
+                        warn(key, place, correction);
+                    }
+                });
+    }
+
+    /** The top level is where files keep their own fragments, whose anchors are gone in the output of {@code config}. */
+    private static boolean isCertainlyOurs(Yaml.Entry entry, YamlPath path) {
+        return path.length() > 0
+                && !definesAnchor(entry.value(), entry.key().span())
+                && ExtensionKeys.intended(entry.key().name())
+                        .filter(key -> ExtensionValues.isTypical(key, entry.value()))
+                        .isPresent();
+    }
+
+    private void refuse(Yaml.Key key, String place, String correction) {
+        context.diagnostics()
+                .add(Diagnostic.at(key.span(), Code.IGNORED_EXTENSION, "`" + key.name() + "` has no effect " + place)
+                        .withLabel(correction)
+                        .withHelp("if the key is not meant for stackctl, rename it"));
     }
 
     private static boolean isMetadata(Yaml.Entry entry) {

@@ -136,12 +136,8 @@ final class Interpolator {
     private void warnIfSuspicious(Template.Use use, ValueLocator locator) {
         switch (use.suspiciousForm()) {
             case NONE -> {}
-            case BARE_OPERATOR ->
-                diagnostics.add(Diagnostic.at(
-                                locator.spanOf(use.at(), use.length()),
-                                Code.UNBRACED_OPERATOR,
-                                "an operator without braces consumes everything up to the next `}` or the end of the value")
-                        .withLabel("write `${" + use.name() + "}` to end the variable here"));
+            case BARE_OPERATOR -> diagnostics.add(unbracedOperator(use, locator).asWarning());
+            case TEXT_AS_OPERATOR -> diagnostics.add(reading.toleratedByDocker(unbracedOperator(use, locator)));
             case MISREAD_OPERATOR ->
                 diagnostics.add(Diagnostic.at(
                                 locator.spanOf(use.at(), use.length()),
@@ -156,6 +152,16 @@ final class Interpolator {
                                 "nested variables after the operator are interpolated")
                         .withLabel("docker stack treats them as literal text"));
         }
+    }
+
+    private static Diagnostic unbracedOperator(Template.Use use, ValueLocator locator) {
+        return Diagnostic.at(
+                        locator.spanOf(use.at(), use.length()),
+                        Code.UNBRACED_OPERATOR,
+                        "an operator without braces consumes everything up to the next `}` or the end of the value")
+                .withLabel("write `${" + use.name() + "}` to end the variable here")
+                .withHelp("if the operator is intended, put the braces around it too, as in `${" + use.name()
+                        + ":-default}`");
     }
 
     /** Maps offsets in a value to source positions. The start of the value is located lazily, at most once. */

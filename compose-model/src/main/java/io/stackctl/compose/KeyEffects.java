@@ -162,6 +162,12 @@ final class KeyEffects {
         String key = entry.key().name();
         if (reading == Reading.DOCKER_STACK) {
             warn(entry, Code.IGNORED_KEY, "docker stack ignores it");
+        } else if (ProjectNamespaces.joinsAnother(key, Normalizers.textOrEmpty(entry.value()))) {
+            diagnostics.add(Diagnostic.at(
+                            entry.value().span(),
+                            Code.FORBIDDEN_KEY,
+                            "`" + key + "` cannot name another container in a plain stack")
+                    .withLabel("deploy with `--project` and write `service:NAME`, or remove the key"));
         } else if (!AccessBinder.supports(reader, key)) {
             warn(entry, Code.IGNORED_KEY, HONORED.getOrDefault(key, ""));
         } else if (CHANGES_ISOLATION.contains(key)) {

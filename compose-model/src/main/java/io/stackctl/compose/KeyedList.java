@@ -4,6 +4,7 @@ import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.spec.AddressText;
+import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Service lists that are merged by key when two files define the service. Later entries win, even over earlier entries
@@ -72,6 +76,22 @@ enum KeyedList {
         return List.of(address, JsonView.of(port.without(PortNormalizer.HOST_IP)));
     }
 
+    /** An entry of the override replaces the base's entries with its key, but never another entry of the override. */
+    Yaml merge(Yaml.Mapping base, Yaml.Mapping override, Span span) {
+        Set<String> replaced = items(override).map(this::key).collect(Collectors.toSet());
+        Map<Object, Yaml> kept = new LinkedHashMap<>();
+        Stream.concat(items(base).filter(item -> !replaced.contains(key(item))), items(override))
+                .forEach(item -> kept.put(identity(attribute, item), item));
+        return new Yaml.Sequence(kept.values().stream().sorted(order()).toList(), span);
+    }
+
+    private Stream<Yaml> items(Yaml.Mapping service) {
+        return service.get(attribute).orElse(null) instanceof Yaml.Sequence list
+                ? list.items().stream()
+                : Stream.empty();
+    }
+
+    /** Keeps only the last entry with each key, as {@code docker stack} does. */
     Yaml collapse(Yaml.Sequence list, Diagnostics.Collector diagnostics) {
         Map<String, Yaml> byKey = new LinkedHashMap<>();
         for (Yaml item : list.items()) {

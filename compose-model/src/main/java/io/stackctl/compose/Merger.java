@@ -145,7 +145,12 @@ final class Merger {
         for (KeyedList keyed : KeyedList.values()) {
             Optional<Yaml> list = merged.get(keyed.attribute());
             if (list.isPresent() && base.get(keyed.attribute()).isPresent()) {
-                merged = merged.with(keyed.attribute(), keyed.collapse((Yaml.Sequence) list.get(), diagnostics));
+                var all = (Yaml.Sequence) list.get();
+                merged = merged.with(
+                        keyed.attribute(),
+                        reading == Reading.DOCKER_STACK
+                                ? keyed.collapse(all, diagnostics)
+                                : keyed.merge(base, override, all.span()));
             }
         }
         return merged;

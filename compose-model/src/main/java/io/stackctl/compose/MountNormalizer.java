@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Normalizes a service volume to long syntax and makes host paths absolute. */
 final class MountNormalizer {
@@ -47,6 +48,8 @@ final class MountNormalizer {
                     Normalizers.mapping(Map.of(
                             "size", Normalizers::bytes, "mode", Normalizers.stackctlOnly(ServiceNormalizer::mode))))));
 
+    private static final Pattern MISSPELLED_READ_ONLY = Pattern.compile("(?i)\\s*(r[o0]?|read[-_]?only)\\s*");
+
     private MountNormalizer() {}
 
     static Optional<Yaml> apply(Yaml value, Context context) {
@@ -71,13 +74,7 @@ final class MountNormalizer {
                         .findFirst();
                 parsed.ignored().stream()
                         .filter(option -> !selinux.equals(Optional.of(option)) && !CONSISTENCY_OPTIONS.contains(option))
-                        .forEach(option -> context.warn(
-                                span,
-                                Code.IGNORED_KEY,
-                                "volume option `" + option + "` is not supported",
-                                option.equalsIgnoreCase("z")
-                                        ? "deploy with `--project` to relabel the source for SELinux, or remove the option"
-                                        : "correct or remove it"));
+                        .forEach(option -> reportIgnoredOption(option, parsed.readOnly(), span, context));
                 Yaml.Mapping mount = longForm(parsed, span);
                 if (selinux.isPresent() && parsed.bind()) {
                     mount = Trees.put(mount, List.of("bind", "selinux"), Yaml.Scalar.text(selinux.get(), span));
@@ -141,6 +138,21 @@ final class MountNormalizer {
         return Yaml.Mapping.of(entries, span);
     }
 
+    private static void reportIgnoredOption(String option, boolean readOnly, Span span, Context context) {
+        String message = "volume option `" + option + "` is not supported";
+        if (!readOnly && MISSPELLED_READ_ONLY.matcher(option).matches()) {
+            context.reportMistake(span, Code.INVALID_VOLUME, message, "write `ro` to make the mount read-only");
+        } else {
+            context.warn(
+                    span,
+                    Code.IGNORED_KEY,
+                    message,
+                    option.equalsIgnoreCase("z")
+                            ? "deploy with `--project` to relabel the source for SELinux, or remove the option"
+                            : "correct or remove it");
+        }
+    }
+
     private static Optional<Yaml> withAbsoluteSource(Yaml.Mapping mount, Context context) {
         ValueReader reader = ValueReader.of(mount);
         if (!reader.text("type").orElse("").equals("bind")) {
@@ -173,7 +185,8 @@ final class MountNormalizer {
         }
         Optional<String> home = context.environment().get("HOME");
         if (home.isEmpty()) {
-            context.warn(span, Code.MISSING_HOME, "cannot expand `~`: HOME is not set", "use an absolute path");
+            context.reportMistake(
+                    span, Code.MISSING_HOME, "cannot expand `~`: HOME is not set", "use an absolute path, or set HOME");
         }
         return home.map(directory -> directory + path.substring(1)).orElse(path);
     }

@@ -54,6 +54,7 @@ final class NoBreakSpaces {
                 .findFirst()
                 .map(cause -> new Diagnostic(
                                 error.code(),
+                                error.severity(),
                                 error.message() + "; " + cause,
                                 error.span(),
                                 error.label(),

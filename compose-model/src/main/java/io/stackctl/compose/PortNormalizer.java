@@ -6,7 +6,10 @@ import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Normalizes {@code ports} to long syntax. */
 final class PortNormalizer {
@@ -24,7 +27,7 @@ final class PortNormalizer {
             "name",
             new Normalizers.ProjectOnly(Normalizers::text),
             "host_ip",
-            Normalizers::text,
+            PortNormalizer::hostAddress,
             "mode",
             Normalizers::text,
             "protocol",
@@ -40,6 +43,11 @@ final class PortNormalizer {
 
     /** The key of the address to listen on. */
     static final String HOST_IP = "host_ip";
+
+    private static final Pattern EMPTY_ADDRESS = Pattern.compile("(\\[])?:[^:]*+:[^:]*+");
+
+    /** A variable at the start of an address, unless it has an empty default or an alternative, which are deliberate. */
+    private static final Pattern LEADING_VARIABLE = Pattern.compile("\\[?\\$(?:(\\w++)|\\{(\\w++)(?!:?(?:-}|\\+)))");
 
     private PortNormalizer() {}
 
@@ -69,7 +77,32 @@ final class PortNormalizer {
         if (!(PortSyntax.parse(scalar.value().print()) instanceof PortSyntax.Parsed(var ports))) {
             return List.of(); // already rejected by the schema's format check
         }
+        if (EMPTY_ADDRESS.matcher(scalar.value().print()).matches()) {
+            checkEmptyAddress(scalar, context);
+        }
         return ports.stream().map(port -> longForm(port, scalar, context)).toList();
+    }
+
+    private static Optional<Yaml> hostAddress(Yaml value, Context context) {
+        if (value instanceof Yaml.Scalar scalar && scalar.value().print().isEmpty()) {
+            checkEmptyAddress(scalar, context);
+        }
+        return Normalizers.text(value, context);
+    }
+
+    /** An empty address means all addresses, so a variable without a value would make a private port public. */
+    private static void checkEmptyAddress(Yaml.Scalar scalar, Context context) {
+        scalar.template()
+                .filter(_ -> context.reading() != Reading.DOCKER_STACK)
+                .map(LEADING_VARIABLE::matcher)
+                .filter(Matcher::lookingAt)
+                .map(match -> Objects.requireNonNullElse(match.group(1), match.group(2)))
+                .ifPresent(name -> context.reject(
+                        scalar.span(),
+                        Code.INVALID_PORT,
+                        "variable `" + name + "` has no value, so this port would be published on all addresses",
+                        "set the variable, or give it a default: `${" + name + ":-127.0.0.1}`, or `${" + name
+                                + ":-0.0.0.0}` for all addresses"));
     }
 
     /** Accepts a number or, as the Compose Specification allows, a numeric string. */

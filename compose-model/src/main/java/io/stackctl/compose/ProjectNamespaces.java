@@ -6,6 +6,7 @@ import io.stackctl.spec.project.SharedNamespaces.Kind;
 import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,13 +41,18 @@ final class ProjectNamespaces {
                 : Trees.mapServices(result, (name, service) -> namespaces.rewriteOwner(name.name(), service));
     }
 
+    /** Whether this key and value of a service ask for the namespace of another container. */
+    static boolean joinsAnother(String key, String value) {
+        return (value.startsWith(SERVICE) || value.startsWith(CONTAINER))
+                && Arrays.stream(Kind.values()).anyMatch(kind -> kind.key().equals(key));
+    }
+
     private Yaml.Mapping rewriteJoiner(String name, Yaml.Mapping service) {
         Yaml.Mapping result = service;
         for (Kind kind : Kind.values()) {
             Optional<Located<String>> mode = ValueReader.of(service)
                     .located(kind.key())
-                    .filter(setting -> setting.value().startsWith(SERVICE)
-                            || setting.value().startsWith(CONTAINER));
+                    .filter(setting -> joinsAnother(kind.key(), setting.value()));
             if (mode.isEmpty()) {
                 continue;
             }

@@ -1,5 +1,7 @@
 package io.stackctl.compose;
 
+import io.stackctl.diagnostic.Diagnostic;
+
 /** Selects the rules for reading compose files where stackctl and Docker differ. */
 public enum Reading {
     /** @deprecated Use {@link #STACKCTL}. */
@@ -30,6 +32,11 @@ public enum Reading {
 
     /** Like {@link #STACKCTL}, but builds the images of services that have a {@code build} key. */
     public static final Reading STACKCTL_WITH_BUILDS = OURS_WITH_BUILDS;
+
+    /** Reduces an error that {@code docker stack} overlooks to a warning, if its rules apply. */
+    Diagnostic toleratedByDocker(Diagnostic error) {
+        return this == DOCKER_STACK ? error.asWarning() : error;
+    }
 
     /** Whether {@code build} is applied instead of ignored. */
     public boolean builds() {

@@ -20,7 +20,7 @@ final class ScheduleExtension {
     static final String KEY = "x-schedule";
 
     private static final String CRON = "cron";
-    private static final List<String> KEYS = List.of(CRON, "timezone", "overlap", "keep");
+    static final List<String> KEYS = List.of(CRON, "timezone", "overlap", "keep");
     private static final List<String> OVERLAPS = List.of("skip", "replace", "allow");
     private static final String JOB = "replicated-job";
 

@@ -12,10 +12,10 @@ import java.util.function.Function;
  * Interpolates variables in one string: {@code $NAME}, {@code ${NAME}}, {@code ${NAME:-default}}, {@code
  * ${NAME-default}}, {@code ${NAME:?message}}, {@code ${NAME?message}}, and {@code $$} for a dollar sign.
  *
- * <p>Two Docker quirks are preserved because existing files rely on them. First, an operator works without braces and
- * then consumes everything up to the next <code>}</code> or the end of the string. Second, operators are matched by
- * precedence, not position: {@code :-}, then {@code -}, then {@code :?}, then {@code ?}. As a result,
- * <code>${A:?no-value}</code> has a default. {@link Reading#PROJECT} has neither quirk.
+ * <p>Except in {@link Reading#PROJECT}, an operator works without braces, and then consumes everything up to the next
+ * <code>}</code> or the end of the string. {@link Reading#DOCKER_STACK} also matches operators by precedence, not
+ * position: {@code :-}, then {@code -}, then {@code :?}, then {@code ?}. There, <code>${A:?no-value}</code> has a
+ * default.
  *
  * <p>{@link Reading#STACKCTL} also supports forms that Docker does not; see {@link NestedVariable}.
  */
@@ -29,8 +29,8 @@ final class Template {
      *
      * @param uses the references that need a warning: those with a {@link SuspiciousForm}, and the first reference to
      *     each unset variable
-     * @param droppedDollars the indexes of stray dollar signs that precede a variable. They are dropped rather than rejected,
-     *     because Docker drops them silently, and files that Docker deploys must deploy here too.
+     * @param droppedDollars the indexes of stray dollar signs that precede a variable, which only {@link
+     *     Reading#DOCKER_STACK} drops
      */
     record Interpolated(String text, List<Use> uses, List<Integer> droppedDollars) implements Result {}
 
@@ -57,8 +57,10 @@ final class Template {
     /** Ways to write a variable that are worth a warning. */
     enum SuspiciousForm {
         NONE,
-        /** An operator is used without braces. */
+        /** {@code :-} or {@code :?} is used without braces. */
         BARE_OPERATOR,
+        /** {@code -} or {@code ?} follows a name without braces, as in {@code $HOST-api}, and is taken for an operator. */
+        TEXT_AS_OPERATOR,
         /** The operator that takes effect is not the first one. */
         MISREAD_OPERATOR,
         /** Variables follow the operator; Docker treats them as literal text. */
@@ -156,10 +158,11 @@ final class Template {
             out.append(substitution.value(value));
         }
         out.append(text, from, text.length());
-        if (malformed.isEmpty() || (reading != Reading.PROJECT && lastUse > malformed.getLast())) {
+        if (malformed.isEmpty() || (reading == Reading.DOCKER_STACK && lastUse > malformed.getLast())) {
             return new Interpolated(out.toString(), uses, malformed);
         }
-        // Docker rejects this string. Compose keeps each dollar sign that does not start a variable, unless a brace
+        // Docker rejects this string, or drops a part of it. Compose keeps each dollar sign that does not start a
+        // variable, unless a brace
         // follows it.
         if (reading != Reading.DOCKER_STACK && !brokenBraces) {
             return new Interpolated(withDollars(out, literal), uses, List.of());
@@ -181,7 +184,9 @@ final class Template {
 
     private static SuspiciousForm suspiciousForm(boolean bare, Substitution substitution) {
         if (bare && substitution.operator() != Operator.NONE) {
-            return SuspiciousForm.BARE_OPERATOR;
+            return substitution.operator().sign.startsWith(":")
+                    ? SuspiciousForm.BARE_OPERATOR
+                    : SuspiciousForm.TEXT_AS_OPERATOR;
         }
         boolean operatorInName =
                 substitution.name().indexOf(':') >= 0 || substitution.name().indexOf('?') >= 0;
@@ -244,7 +249,7 @@ final class Template {
             }
             for (Operator operator : Operator.values()) {
                 int at = body.indexOf(operator.sign);
-                boolean applies = reading == Reading.PROJECT ? at == VariableName.end(body, 0) : at >= 0;
+                boolean applies = reading == Reading.DOCKER_STACK ? at >= 0 : at == VariableName.end(body, 0);
                 if (operator != Operator.NONE && applies) {
                     String operand = body.substring(at + operator.sign.length());
                     return new Substitution(body.substring(0, at), operator, operand);

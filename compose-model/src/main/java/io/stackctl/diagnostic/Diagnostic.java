@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An error, warning or note about the user's files.
  *
+ * @param severity that of the code, unless the error is {@linkplain #asWarning tolerated}
  * @param message the problem, as one lowercase phrase without a period; names are in backquotes
  * @param span the source position; empty only if the problem is not in a file
  * @param label a short text under the highlighted source, often the remedy
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Diagnostic(
         Code code,
+        Severity severity,
         String message,
         Optional<Span> span,
         Optional<String> label,
@@ -36,16 +38,17 @@ public record Diagnostic(
     public record Related(Span span, String note) {}
 
     public static Diagnostic at(Span span, Code code, String message) {
-        return new Diagnostic(code, message, Optional.of(span), Optional.empty(), List.of(), List.of());
+        return new Diagnostic(
+                code, code.severity(), message, Optional.of(span), Optional.empty(), List.of(), List.of());
     }
 
     /** Creates a diagnostic without a source position. */
     public static Diagnostic withoutPosition(Code code, String message) {
-        return new Diagnostic(code, message, Optional.empty(), Optional.empty(), List.of(), List.of());
+        return new Diagnostic(code, code.severity(), message, Optional.empty(), Optional.empty(), List.of(), List.of());
     }
 
     public Diagnostic withLabel(String text) {
-        return new Diagnostic(code, message, span, Optional.of(text), related, help);
+        return new Diagnostic(code, severity, message, span, Optional.of(text), related, help);
     }
 
     public Diagnostic withLabel(Optional<String> text) {
@@ -55,17 +58,22 @@ public record Diagnostic(
     public Diagnostic withRelated(Span location, String note) {
         List<Related> extended = new ArrayList<>(related);
         extended.add(new Related(location, note));
-        return new Diagnostic(code, message, span, label, extended, help);
+        return new Diagnostic(code, severity, message, span, label, extended, help);
     }
 
     public Diagnostic withHelp(String text) {
         List<String> extended = new ArrayList<>(help);
         extended.add(text);
-        return new Diagnostic(code, message, span, label, related, extended);
+        return new Diagnostic(code, severity, message, span, label, related, extended);
+    }
+
+    /** Returns a copy that does not stop the command, for a mistake that the rules in use tolerate. */
+    public Diagnostic asWarning() {
+        return new Diagnostic(code, Severity.WARNING, message, span, label, related, help);
     }
 
     public boolean isError() {
-        return code.severity() == Severity.ERROR;
+        return severity == Severity.ERROR;
     }
 
     /** Hashes only the message and position, because different diagnostics rarely share both. */
@@ -78,6 +86,7 @@ public record Diagnostic(
     public boolean equals(@Nullable Object other) {
         return other instanceof Diagnostic that
                 && code == that.code
+                && severity == that.severity
                 && message.equals(that.message)
                 && span.equals(that.span)
                 && label.equals(that.label)

@@ -19,7 +19,7 @@ public final class DiagnosticJson {
 
     private static ObjectNode node(Diagnostic diagnostic) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
-        node.put("severity", diagnostic.code().severity().word());
+        node.put("severity", diagnostic.severity().word());
         node.put("code", diagnostic.code().slug());
         node.put("message", diagnostic.message());
         diagnostic.span().ifPresent(span -> putPosition(node, span));

@@ -113,8 +113,7 @@ public final class DiagnosticPrinter {
     /** Formats one diagnostic with its position, source excerpt and remedies, ending with a line break. */
     public String print(Diagnostic diagnostic) {
         StringBuilder out = new StringBuilder();
-        String title =
-                diagnostic.code().severity().word() + "[" + diagnostic.code().slug() + "]";
+        String title = diagnostic.severity().word() + "[" + diagnostic.code().slug() + "]";
         out.append(paint(diagnostic, title))
                 .append(palette.strong(": " + Snippet.replaceControlCharacters(diagnostic.message())))
                 .append('\n');
@@ -143,8 +142,8 @@ public final class DiagnosticPrinter {
                 .map(span -> Snippet.replaceControlCharacters(span + ": "))
                 .orElse("");
         String label = diagnostic.label().map(text -> " (" + text + ")").orElse("");
-        return location + diagnostic.code().severity().word() + "["
-                + diagnostic.code().slug() + "]: " + Snippet.replaceControlCharacters(diagnostic.message() + label);
+        return location + diagnostic.severity().word() + "[" + diagnostic.code().slug() + "]: "
+                + Snippet.replaceControlCharacters(diagnostic.message() + label);
     }
 
     private void snippet(StringBuilder out, Diagnostic diagnostic, Span span, Optional<String> label, int gutter) {
@@ -193,7 +192,7 @@ public final class DiagnosticPrinter {
     }
 
     private String paint(Diagnostic diagnostic, String text) {
-        return switch (diagnostic.code().severity()) {
+        return switch (diagnostic.severity()) {
             case ERROR -> palette.error(text);
             case WARNING -> palette.warning(text);
             case NOTE -> palette.note(text);

@@ -51,13 +51,13 @@ public record Diagnostics(List<Diagnostic> all) {
 
     public Diagnostics withoutNotes() {
         return new Diagnostics(all.stream()
-                .filter(diagnostic -> diagnostic.code().severity() != Severity.NOTE)
+                .filter(diagnostic -> diagnostic.severity() != Severity.NOTE)
                 .toList());
     }
 
     private List<Diagnostic> of(Severity severity) {
         return all.stream()
-                .filter(diagnostic -> diagnostic.code().severity() == severity)
+                .filter(diagnostic -> diagnostic.severity() == severity)
                 .toList();
     }
 

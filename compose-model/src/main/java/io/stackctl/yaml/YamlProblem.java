@@ -19,6 +19,9 @@ public record YamlProblem(Kind kind, String message, Span span, Optional<Span> r
         DEPTH,
         NUMBER,
         TAG,
-        EXTRA_DOCUMENT
+        /** A second document is a mapping. */
+        EXTRA_DOCUMENT,
+        /** Anything else follows the first document, such as an empty one. */
+        EXTRA_TEXT
     }
 }

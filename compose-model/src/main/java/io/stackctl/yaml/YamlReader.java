@@ -110,7 +110,7 @@ public final class YamlReader {
                 case SequenceEndEvent end -> tree.close(end);
                 case MappingEndEvent end -> tree.close(end);
                 case DocumentEndEvent _ -> {
-                    warnOfExtraDocuments(events);
+                    reportExtraDocuments(events);
                     return tree.root();
                 }
                 default -> {} // start and end of the stream
@@ -129,17 +129,18 @@ public final class YamlReader {
     }
 
     /** Later documents are neither read nor validated, because Docker ignores them too. */
-    private void warnOfExtraDocuments(Iterator<Event> events) {
+    private void reportExtraDocuments(Iterator<Event> events) {
         try {
             if (events.hasNext() && events.next() instanceof DocumentStartEvent start) {
+                boolean hasKeys = events.next().getEventId() == Event.ID.MappingStart;
                 problems.add(problem(
-                        YamlProblem.Kind.EXTRA_DOCUMENT,
+                        hasKeys ? YamlProblem.Kind.EXTRA_DOCUMENT : YamlProblem.Kind.EXTRA_TEXT,
                         "only the first YAML document of a file is read",
                         Spans.of(source, start)));
             }
         } catch (YamlEngineException e) {
             problems.add(problem(
-                    YamlProblem.Kind.EXTRA_DOCUMENT,
+                    YamlProblem.Kind.EXTRA_TEXT,
                     "the text after the first YAML document is not valid YAML and is ignored",
                     source.start()));
         }

@@ -120,11 +120,14 @@ class IgnoredExtensionsTest {
             assertThat(custom).as(place.file()).allMatch(Diagnostic::isError);
             for (String key : keys.stream().filter(one -> !place.has(one)).toList()) {
                 List<Diagnostic> found = at(key, place.with(key), reading);
+                // The value is 1, which only `x-owner` could take. The top level gets only warnings.
+                Code allowed =
+                        key.equals("x-owner") && !place.has("services") ? Code.IGNORED_EXTENSION : Code.IGNORED_KEY;
 
                 assertThat(found)
                         .as(place.with(key))
                         .extracting(Diagnostic::code)
-                        .containsExactly(custom.isEmpty() ? Code.IGNORED_KEY : Code.UNKNOWN_KEY);
+                        .containsExactly(custom.isEmpty() ? allowed : Code.UNKNOWN_KEY);
                 assertThat(found.getFirst().label().orElse(""))
                         .as(place.with(key))
                         .startsWith("it belongs on a ");
@@ -170,7 +173,7 @@ class IgnoredExtensionsTest {
     }
 
     @Test
-    void aWarningPointsIntoMergedExtendedAndIncludedFilesAndDoesNotStopTheDeploy() {
+    void anErrorPointsIntoMergedExtendedAndIncludedFiles() {
         Map<String, String> files = new TreeMap<>();
         files.put("compose.yaml", """
                 include: [included.yaml]
@@ -187,8 +190,8 @@ class IgnoredExtensionsTest {
         for (Reading reading : READINGS) {
             Diagnostics found = load(reading, files, "compose.yaml", "override.yaml");
 
-            assertThat(found.errors()).isEmpty();
-            assertThat(found.warnings())
+            assertThat(found.warnings()).isEmpty();
+            assertThat(found.errors())
                     .extracting(IgnoredExtensionsTest::position)
                     .containsExactlyInAnyOrder(
                             "compose.yaml:3:3",

@@ -82,8 +82,20 @@ class MergerTest {
     }
 
     @Test
-    void anEntryThatIsLostGivesAWarning() {
-        ComposeLoader.Shown loaded = load(service("ports: ['53:53/tcp', '53:53/udp']"), service("tty: true"));
+    void entriesOfOneFileDoNotReplaceEachOther() {
+        String ports = "ports: ['53:53/tcp', '53:53/udp', '80', '81']";
+
+        assertThat(print(service(ports), service("tty: true")))
+                .contains("protocol: tcp", "protocol: udp", "target: 80", "target: 81");
+        assertThat(print(service("ports: ['53:54']"), service(ports))).isEqualTo(print(service(ports), service("")));
+        assertThat(load(service(ports), service("tty: true")).diagnostics().all())
+                .isEmpty();
+    }
+
+    @Test
+    void anEntryThatDockersRulesLoseGivesAWarning() {
+        ComposeLoader.Shown loaded =
+                load(Reading.DOCKER_STACK, service("ports: ['53:53/tcp', '53:53/udp']"), service("tty: true"));
 
         assertThat(loaded.diagnostics().all()).extracting(Diagnostic::code).containsExactly(Code.COLLAPSED_ENTRY);
     }
@@ -92,13 +104,15 @@ class MergerTest {
     void theRemedyForALostEntryKeepsIt() {
         String ports = "ports: ['443:443/tcp', '443:443/udp']";
 
-        assertThat(load(service(ports), service("tty: true"))
+        assertThat(load(Reading.DOCKER_STACK, service(ports), service("tty: true"))
                         .diagnostics()
                         .warnings()
                         .getFirst()
                         .label())
                 .contains("to keep both, list `ports` only in the last file that defines this service");
-        assertThat(load(service("tty: true"), service(ports)).diagnostics().all())
+        assertThat(load(Reading.DOCKER_STACK, service("tty: true"), service(ports))
+                        .diagnostics()
+                        .all())
                 .isEmpty();
     }
 

@@ -29,7 +29,7 @@ class NestedVariableTest {
                 "${X-${BAR:-deep}}/${A} | deep/1",
                 "${FOO:+${A}-${BAR:-x}} | 1-x",
                 "$FOO-bar | first",
-                "${X:?no-value} | value",
+                "${FOO:?no-value} | first",
                 "${X:-a}:-${A}} | a:-1}",
             })
     void variablesStandWithinVariables(String text, String expected) {

@@ -122,12 +122,12 @@ class SpecificationKeysTest {
                 "    pid: service:db\n    network_mode: bridge\n    devices: [vendor.com/gpu=0]\n", Reading.STACKCTL);
 
         assertThat(loaded.diagnostics().notes()).isEmpty();
+        assertThat(loaded.diagnostics().errors())
+                .extracting(Diagnostic::message)
+                .containsExactly("`pid` cannot name another container in a plain stack");
         assertThat(loaded.diagnostics().warnings())
                 .extracting(Diagnostic::message)
-                .containsExactly(
-                        "`pid` has no effect in a stack",
-                        "`network_mode` has no effect in a stack",
-                        "`devices` has no effect in a stack");
+                .containsExactly("`network_mode` has no effect in a stack", "`devices` has no effect in a stack");
     }
 
     @Test

@@ -151,7 +151,7 @@ class KnownDifferencesTest {
                         "`pid: service:db` and similar references",
                         web("pid: 'service:db'"),
                         Set.of(IGNORED_KEY),
-                        Set.of(IGNORED_KEY)),
+                        Set.of(FORBIDDEN_KEY)),
                 difference(
                         "keys from the Compose Specification",
                         web("platform: linux/amd64\n    gpus: all"),
@@ -178,7 +178,17 @@ class KnownDifferencesTest {
                         "`${A:?no-value}`",
                         web("hostname: '${A:?no-value}'"),
                         Set.of(MISREAD_OPERATOR),
-                        Set.of(MISREAD_OPERATOR)),
+                        Set.of(Code.REQUIRED_VARIABLE)),
+                difference(
+                        "`${BIND}:80:80` when the variable has no value",
+                        web("ports: ['${A}:80:80']"),
+                        Set.of(UNSET_VARIABLE),
+                        Set.of(UNSET_VARIABLE, Code.INVALID_PORT)),
+                difference(
+                        "the volume option `readonly`",
+                        web("volumes: ['/a:/a:readonly']"),
+                        Set.of(INVALID_VOLUME),
+                        Set.of(INVALID_VOLUME)),
                 difference("`${A:+b}`, `${A+b}`", web("user: 'a${A:+b}'"), Set.of(INVALID_VARIABLE), Set.of()),
                 difference("`restart: no`", web("restart: 'no'"), Set.of(IGNORED_KEY), Set.of(IGNORED_KEY)),
                 difference(
@@ -209,7 +219,7 @@ class KnownDifferencesTest {
                         "a stray `$` followed by a variable later in the same value",
                         web("hostname: a$.$B"),
                         Set.of(DROPPED_DOLLAR),
-                        Set.of(DROPPED_DOLLAR)),
+                        Set.of()),
                 difference(
                         "a variable that is not set", web("user: a$A"), Set.of(UNSET_VARIABLE), Set.of(UNSET_VARIABLE)),
                 difference(
@@ -221,7 +231,7 @@ class KnownDifferencesTest {
                         "ports that collapse into one entry when files are merged",
                         web("ports: ['80', '81']") + NEXT_FILE + web("init: true"),
                         Set.of(COLLAPSED_ENTRY),
-                        Set.of(COLLAPSED_ENTRY)),
+                        Set.of()),
                 difference(
                         "`memory: 1000000000000G`, `replicas: 99999999999999999999`",
                         web("deploy: {replicas: 99999999999999999999, resources: {limits: {memory: 1000000000000G}}}"),

@@ -35,6 +35,9 @@ class PeerAnswersTest {
             "volumes-tmpfs-without-target",
             "volumes-twice");
 
+    /** Deployed by Docker's tool, but not as their author meant: it drops text, a requirement or a document. */
+    private static final Set<String> MISREAD_BY_DOCKER = Set.of("variables", "variables-precedence", "yaml-documents");
+
     private static final Environment ENVIRONMENT = Environment.of(PeerCase.ENVIRONMENT);
 
     @ParameterizedTest
@@ -66,7 +69,8 @@ class PeerAnswersTest {
         MemoryFiles files = MemoryFiles.of(PeerCase.texts());
         ComposeLoader.Loaded loaded = ComposeLoader.load(one.files(), ENVIRONMENT, files, Reading.STACKCTL);
         if (respond(one, "requests").isPresent()) {
-            assertThat(loaded.diagnostics().hasErrors()).isEqualTo(REFUSED_BY_A_MANAGER.contains(one.name()));
+            assertThat(loaded.diagnostics().hasErrors())
+                    .isEqualTo(REFUSED_BY_A_MANAGER.contains(one.name()) || MISREAD_BY_DOCKER.contains(one.name()));
         }
     }
 

@@ -660,10 +660,14 @@ class ProjectServicesTest {
         assertThat(run(1, UP + " -d").err())
                 .contains("external volume rows exists on no node", "docker volume create rows");
         run(1, "diff --project");
-        run(0, "diff -c " + variables.get("COMPOSE_FILE") + " shop");
+        var plain = " -c " + variables.get("COMPOSE_FILE") + " shop";
+        run(1, "diff" + plain);
+        assertThat(run(1, "deploy --resolve-image never" + plain).err())
+                .contains("external volume rows exists on no node", "docker volume create rows");
         assertThat(services()).isEmpty();
 
         volumes.create("rows", Map.of());
+        run(0, "diff" + plain);
         run(0, UP);
     }
 

@@ -61,6 +61,7 @@ public final class ValidateCommand implements Callable<Integer> {
     private Diagnostic hideSecrets(Diagnostic found) {
         return new Diagnostic(
                 found.code(),
+                found.severity(),
                 context.hideSecrets(found.message()),
                 found.span(),
                 found.label(),

@@ -11,7 +11,7 @@ public interface VolumeSurvey {
     /** Finds the existing volumes that the services mount and whose location is not recorded yet. */
     DiscoveredVolumes find(List<ServiceSpec> services);
 
-    /** Refuses a project's services if they begin to mount an external volume that no node has. */
+    /** Refuses a stack's services if they begin to mount an external volume that no node has. */
     void requireExternalVolumes(List<ServiceSpec> services) throws StatusException;
 
     /** Refuses or warns if containers outside the cluster write to the services' volumes. Returns the warnings. */

@@ -6,7 +6,6 @@ import io.stackctl.node.control.request.Lookup;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.volume.VolumeNames;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.VolumeQuery;
@@ -15,15 +14,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Checks that a project's external volumes exist, as Compose does. The engine would create a missing one, empty. */
+/** Checks that a stack's external volumes exist, as Compose does. The engine would create a missing one, empty. */
 final class ExternalVolumes {
     private ExternalVolumes() {}
 
     /** The external volumes that the service does not mount yet, and that have no recorded location. */
     static Set<String> unconfirmed(ClusterState state, ServiceSpec spec) {
-        if (!spec.labels().containsKey(ProjectLifecycle.LABEL)) {
-            return Set.of();
-        }
         Set<String> names = mountedBy(spec);
         names.removeIf(name -> hasLocation(state, name));
         if (!names.isEmpty()) {
