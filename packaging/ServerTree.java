@@ -90,7 +90,7 @@ final class ServerTree {
                 copy(file, share.resolve(units.relativize(file)));
             }
         }
-        for (var name : List.of("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "ci", "docs", "samples")) {
+        for (var name : List.of("README.md", "CHANGELOG.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "ci", "docs", "samples")) {
             for (var file : filesIn(Path.of(name))) {
                 if (!file.startsWith("docs/benchmarks")) {
                     copy(file, share.resolve(file));

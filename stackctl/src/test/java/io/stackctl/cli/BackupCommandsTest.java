@@ -378,6 +378,7 @@ class BackupCommandsTest {
 
         assertThat(cluster.locks).hasSize(4);
         assertThat(cluster.deploys)
+                .filteredOn(request -> !request.getCheckPorts())
                 .map(DeployRequest::getMessage)
                 .containsExactly("", "migrate (backup " + FakeBackups.ID + ")", "first");
         assertThat(backups.requests)

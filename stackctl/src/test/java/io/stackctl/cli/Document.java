@@ -36,7 +36,7 @@ record Document(String path, String text) {
 
     static List<Document> all() throws IOException {
         List<Document> documents = new ArrayList<>();
-        for (String source : List.of("README.md", "SECURITY.md", "docs", "samples", "ci")) {
+        for (String source : List.of("README.md", "CHANGELOG.md", "SECURITY.md", "docs", "samples", "ci")) {
             // Deeper directories can hold the data of a sample that was run.
             try (var paths = Files.walk(ROOT.resolve(source), source.equals("samples") ? 2 : Integer.MAX_VALUE)) {
                 for (Path file : paths.filter(Files::isRegularFile).sorted().toList()) {

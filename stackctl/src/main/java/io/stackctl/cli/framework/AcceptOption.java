@@ -25,7 +25,7 @@ public final class AcceptOption {
             description = "Accept the hazard that a refusal names with this token; can be repeated")
     private List<String> tokens = new ArrayList<>();
 
-    public List<String> tokens() {
+    public List<String> given() {
         return List.copyOf(tokens);
     }
 

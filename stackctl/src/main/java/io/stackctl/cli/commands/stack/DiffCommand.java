@@ -107,7 +107,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
     @Override
     public Integer call() throws Exception {
         ClassPreloading.loadForFiles();
-        var settings = new Requests.DeploySettings("", Optional.empty(), 0).accepting(accept.tokens());
+        var settings = new Requests.DeploySettings("", Optional.empty(), 0).accepting(accept.given());
         var prepared = input.prepare(context, stack, allowPending, "", settings);
         try (var client = context.connect()) {
             prepared.checkSkippedServices(client);
