@@ -46,7 +46,17 @@ public record DataLoss(
         return path.isEmpty() ? service : service + ":" + path;
     }
 
+    /** Like {@link #remedy}, for a plan that has been applied, when it is too late to save discarded data. */
+    public String outcome() {
+        return kind == Kind.DISCARDED ? "the data is deleted with its task" : remedy();
+    }
+
     public String message() {
         return subject() + ": " + cause + "; " + remedy();
+    }
+
+    /** Like {@link #message}, for a plan that has been applied. */
+    public String report() {
+        return subject() + ": " + cause + "; " + outcome();
     }
 }

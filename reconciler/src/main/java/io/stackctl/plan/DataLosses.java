@@ -37,7 +37,7 @@ final class DataLosses {
      *
      * @param replacement the only volume that is mounted in its place
      */
-    private record Unreachable(
+    record Unreachable(
             DataLoss.Kind kind, String path, MountContent data, String cause, Optional<MountContent> replacement) {
         static Unreachable detached(MountContent data, String cause) {
             return new Unreachable(DataLoss.Kind.DETACHED, data.target(), data, cause, Optional.empty());
@@ -54,6 +54,9 @@ final class DataLosses {
         }
     }
 
+    /** Data that the named service, which may be pruned or new, can no longer reach. */
+    record Finding(String service, Unreachable loss) {}
+
     private record NewService(ServiceSpec spec, MountTable mounts) {}
 
     private final ClusterState state;
@@ -62,6 +65,8 @@ final class DataLosses {
     private final Set<String> pathsOfNewServices = new TreeSet<>();
     private final String rollbackCommand;
     private final List<DataLoss> losses = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
+    private boolean includesOutdatedTasks = true;
 
     // These are computed on demand, because most plans lose nothing.
     private @Nullable Set<String> plannedVolumes;
@@ -88,6 +93,17 @@ final class DataLosses {
         var finder = new DataLosses(state, List.of(), "stackctl service rollback " + live.name());
         finder.checkChanged(live, wanted);
         return finder.result();
+    }
+
+    /**
+     * Returns the data that the draft itself detaches or hides. This omits what only the outdated tasks of an unfinished
+     * update still mount, because an earlier change gave that up.
+     */
+    static List<Finding> newlyUnreachable(PlanDraft draft) {
+        var finder = new DataLosses(draft.state(), draft.planned, "");
+        finder.includesOutdatedTasks = false;
+        finder.checkStack(draft.stackName(), prunedServices(draft));
+        return finder.findings;
     }
 
     private static List<Service> prunedServices(PlanDraft draft) {
@@ -179,7 +195,7 @@ final class DataLosses {
     private List<ServiceSpec> specsInUse(Service live) {
         List<SpecKey> keys = new ArrayList<>(List.of(live.spec()));
         for (Task task : state.tasks().of(live.id())) {
-            if (task.occupiesSlot() && !keys.contains(task.spec())) {
+            if (includesOutdatedTasks && task.occupiesSlot() && !keys.contains(task.spec())) {
                 keys.add(task.spec());
             }
         }
@@ -345,6 +361,7 @@ final class DataLosses {
                 .sorted()
                 .toList();
         String recovery = recoveryCommand(loss, nodes.size());
+        findings.add(new Finding(service, loss));
         losses.add(new DataLoss(
                 loss.kind(), service, loss.path(), loss.data().volume(), hostnames, loss.cause(), recovery));
     }

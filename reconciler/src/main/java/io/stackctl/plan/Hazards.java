@@ -19,6 +19,9 @@ final class Hazards {
             return List.of();
         }
         var hazards = new ArrayList<Hazard>();
+        hazards.addAll(DetachHazards.of(draft));
+        hazards.addAll(SplitHazards.of(draft, after));
+        hazards.addAll(OverlapHazards.of(draft));
         return hazards.stream().distinct().toList();
     }
 }

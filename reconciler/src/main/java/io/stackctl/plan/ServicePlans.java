@@ -101,7 +101,7 @@ public final class ServicePlans {
                 partOfDeploy
                         ? OverriddenChanges.warnings(draft)
                         : warning(before, accepted).stream().toList());
-        dataLoss(before, accepted).forEach(loss -> warnings.add(loss.message()));
+        dataLoss(before, accepted).forEach(loss -> warnings.add(loss.report()));
         if (draft.planned.getFirst().rollsBack()) {
             warnings.addAll(VirtualIpWarnings.notRestored(draft));
         }

@@ -2,7 +2,6 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;
@@ -15,31 +14,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * Warns about node-local volumes that may not behave as the compose file suggests: tasks on different nodes use
- * separate copies, and a start-first update runs two writers at once.
- */
+/** Warns when services that mount the same node-local volume use separate copies of it. */
 final class VolumeSharing {
     private VolumeSharing() {}
 
     static List<String> warnings(PlanDraft draft, ClusterState planned) {
-        var warnings = new ArrayList<String>();
         var names = new TreeSet<String>();
-        for (var service : draft.planned) {
-            localMounts(service.spec()).forEach(mount -> names.add(mount.name()));
-            if (service.changesVersion() && updatesStartFirst(service.spec())) {
-                localMounts(service.spec())
-                        .filter(mount ->
-                                !mount.readOnly() && draft.state().settings().locatesVolumes())
-                        .findFirst()
-                        .ifPresent(mount ->
-                                warnings.add(twoWritersWarning(service.spec().name(), mount.name())));
-            }
-        }
-        if (!names.isEmpty()) {
-            warnings.addAll(separateCopies(draft, VolumeCheck.withoutPruned(draft, planned), names));
-        }
-        return warnings;
+        draft.planned.forEach(service -> localMounts(service.spec()).forEach(mount -> names.add(mount.name())));
+        return names.isEmpty() ? List.of() : separateCopies(draft, VolumeCheck.withoutPruned(draft, planned), names);
     }
 
     private static List<String> separateCopies(PlanDraft draft, ClusterState after, SortedSet<String> names) {
@@ -49,7 +31,7 @@ final class VolumeSharing {
         for (String name : names) {
             SortedSet<NodeId> nodes = nodes(placed, name);
             var services = users.getOrDefault(name, new TreeSet<>());
-            if (nodes.size() > 1 && (services.size() > 1 || !nodes(after, name).containsAll(nodes))) {
+            if (nodes.size() > 1 && services.size() > 1) {
                 var hostnames = new TreeSet<String>();
                 nodes.forEach(node -> hostnames.add(VolumeReasons.name(after, node)));
                 warnings.add("volume " + name + " is local to each node: the tasks of "
@@ -84,15 +66,5 @@ final class VolumeSharing {
         var nodes = new TreeSet<NodeId>();
         state.volumes().get(volume).ifPresent(found -> nodes.addAll(found.nodes()));
         return nodes;
-    }
-
-    /** Whether an update runs the old and the new task of a slot at the same time. */
-    private static boolean updatesStartFirst(ServiceSpec spec) {
-        return !spec.mode().job() && spec.order(spec.update()) == Rollout.Order.START_FIRST;
-    }
-
-    private static String twoWritersWarning(String service, String volume) {
-        return "service " + service + " updates with order start-first, so two tasks will write to volume " + volume
-                + " at the same time. If the program does not support that, as most databases do not, use order: stop-first";
     }
 }

@@ -2,6 +2,8 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
@@ -35,14 +37,18 @@ class BoundDirectoriesTest {
         return ended.output();
     }
 
-    /** Each argument lists the mounts of one service; the services are named s0, s1 and so on. */
     private void deploy(Installation node, String... mounts) throws IOException {
+        succeed(node, deployment(mounts).toArray(String[]::new));
+    }
+
+    /** Each argument lists the mounts of one service; the services are named s0, s1 and so on. */
+    private List<String> deployment(String... mounts) throws IOException {
         var text = new StringBuilder("services:\n");
         for (int i = 0; i < mounts.length; i++) {
             text.append("  s%d: %s [%s]}\n".formatted(i, SERVICE, mounts[i]));
         }
         var file = write("compose.yml", text.toString()).toString();
-        succeed(node, "deploy", "--project", "--resolve-image", "never", "--timeout", "2m", "-c", file, "wiki");
+        return List.of("deploy", "--project", "--resolve-image", "never", "--timeout", "2m", "-c", file, "wiki");
     }
 
     private static String shell(Installation node, String service, String script) {
@@ -144,7 +150,10 @@ class BoundDirectoriesTest {
         write("../files/copy", "uploaded ");
         var mounts =
                 "../files/acme.json:/acme.json, ../files/state.json:/state.json, {type: bind, source: ../files/copy, target: /copy, x-bind: ";
-        deploy(node, mounts + "upload}");
+        // This gives up the directories of the project.
+        var arguments = new ArrayList<>(deployment(mounts + "upload}"));
+        arguments.addAll(PrintedTokens.options(node.query(arguments.toArray(String[]::new)).all()));
+        succeed(node, arguments.toArray(String[]::new));
         shell(node, "s0", "printf 'written ' | tee -a /acme.json /state.json /copy");
 
         Files.delete(state);

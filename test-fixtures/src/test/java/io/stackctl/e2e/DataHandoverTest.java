@@ -47,7 +47,12 @@ class DataHandoverTest {
                         .output())
                 .at("/data_loss/0/recovery")
                 .asString();
-        assertThat(good(deploy("postgres", "pgdata", WRITER, "--quiet")).errors())
+        var refused = deploy("postgres", "pgdata", WRITER);
+        assertThat(refused.code()).as(refused.all()).isEqualTo(8);
+        assertThat(refused.errors()).contains("pgdata: {name: handover_data}", "--accept detach:handover_data");
+        assertThat(writers("postgres")).containsExactly("db", "broken", "db", "postgres");
+
+        assertThat(good(deploy("postgres", "pgdata", WRITER, "--quiet", "--accept=detach:handover_data")).errors())
                 .contains("Data that services can no longer reach:", "remains in volume handover_data", recovery);
         good(NODE.host().shell(recovery));
         assertThat(writers("postgres")).containsExactly("db", "broken", "db", "postgres");

@@ -123,6 +123,12 @@ final class RemedyHost implements AutoCloseable {
         return run.all();
     }
 
+    /** Checks that the command is refused for exactly that hazard, and returns its output once the hazard is accepted. */
+    String accept(String line, String token) {
+        assertThat(PrintedTokens.options(refused(line))).containsExactly("--accept=" + token);
+        return good(line + " --accept " + token);
+    }
+
     /** Runs the command that the message recommends, which must succeed. See {@link PrintedCommand#in}. */
     String follow(String message, String prefix, String... completions) {
         return succeed(PrintedCommand.in(message, prefix, completions));

@@ -330,29 +330,43 @@ class VolumeRemediesTest {
     }
 
     @Test
+    void aVolumeIsGivenUpWithoutConsentOnlyWhileItIsEmpty() throws IOException {
+        a.good(database(on("b")));
+        String renamed = deployment(service("db", "logs:/data", on("b")));
+        assertThat(a.good(renamed.replaceFirst("deploy", "diff"))).doesNotContain("detach:");
+        a.good(renamed);
+        a.good("service update --mount-rm /data " + db);
+
+        a.good(database(on("b")));
+        b.volumes.write(data, "rows");
+        assertThat(a.refused("service update --mount-rm /data " + db)).contains("--accept detach:" + data);
+        assertThat(b.dataOf(db)).isEqualTo("rows");
+    }
+
+    @Test
     void detachedDataIsCopiedOrExported() throws IOException {
         deployOn("b", b, 1);
-        String renamed = a.good(deployment(service("db", "logs:/data", on("a"))));
+        String renamed = a.accept(deployment(service("db", "logs:/data", on("a"))), "detach:" + data);
         a.follow(renamed, "volume export", "-o " + a.path("pipe"));
         a.follow(renamed, "volume import", a.path("pipe"));
         assertThat(a.dataOf(db)).isEqualTo("b");
 
         a.volumes.write(stack + "_logs", "unmounted rows");
-        a.follow(a.good(deployment(service("db", "", ""))), "volume export", "-o  -> -o " + a.path("") + "/");
+        a.follow(a.accept(deployment(service("db", "", "")), "detach:" + stack + "_logs"), "volume export", "-o  -> -o " + a.path("") + "/");
         assertThat(Path.of(a.path(stack + "_logs.tar"))).content().contains("unmounted rows");
     }
 
     @Test
     void theDetachedDataOfSeveralReplicasIsMountedAgainOrLocated() throws IOException {
         deployOn("b", b, 2);
-        a.follow(a.good(deployment(service("db", "", "replicas: 2"))), "rollback");
+        a.follow(a.accept(deployment(service("db", "", "replicas: 2")), "detach:" + data), "rollback");
         assertThat(a.dataOf(db) + b.dataOf(db)).isEqualTo("ab");
 
-        a.follow(a.good("service update --mount-rm /data " + db), "service rollback");
+        a.follow(a.accept("service update --mount-rm /data " + db, "detach:" + data), "service rollback");
         assertThat(a.dataOf(db) + b.dataOf(db)).isEqualTo("ab");
 
         a.good("rm " + stack);
-        assertThat(a.follow(a.good(deployment(service("db", "", ""))), "volume inspect"))
+        assertThat(a.follow(a.accept(deployment(service("db", "", "")), "detach:" + data), "volume inspect"))
                 .contains(a.volumes.directory(), b.volumes.directory());
     }
 

@@ -1,5 +1,10 @@
 package io.stackctl.simulation.operator;
 
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.plan.Consent;
+import io.stackctl.plan.HazardText;
+import io.stackctl.plan.Hazard;
+import io.stackctl.cluster.ClusterState;
 import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NodeId;
@@ -65,12 +70,52 @@ public final class Handlers {
     }
 
     /**
-     * Plans the request and queues its changes for the leader's next turn.
+     * Plans the request and queues its changes for the leader's next turn. The operator intends what it does to data, so it
+     * repeats a request that is refused for that with the printed tokens. {@link HazardModel} judges each verdict.
      *
      * @return the reply; empty when the request was refused
      */
     public <T> Optional<T> query(Request<T> request) {
-        switch (request.plan(world.leader.withPendingRequests(), new Request.Context(world.now, world.leader::newId))) {
+        ClusterState before = world.leader.withPendingRequests();
+        Request.Planned<T> planned = plan(request);
+        List<Hazard> hazards = planned instanceof Request.Planned.Refused<T>(var why) ? why.hazards() : List.of();
+        if (!hazards.isEmpty() && hazards.stream().map(Hazard::kind).allMatch(HazardModel.KINDS::contains)) {
+            planned = plan(NestedRequests.accepting(request, HazardText.tokens(hazards)));
+            Violation.unless(planned instanceof Request.Planned.Accepted<T>, "the tokens of %s do not work", hazards);
+        }
+        if (planned instanceof Request.Planned.Accepted<T>(var changes, var _)) {
+            model(before, request).ifPresent(model -> model.check(hazards, changes));
+        }
+        return apply(planned);
+    }
+
+    /** Like {@link #query}, but accepts only the hazards that the request itself names. */
+    public <T> Optional<T> queryOnce(Request<T> request) {
+        return apply(plan(request));
+    }
+
+    /** Empty for a request that the gate does not judge, or that comes with its own consent. */
+    private Optional<HazardModel> model(ClusterState before, Request<?> request) {
+        return switch (NestedRequests.innermost(request)) {
+            case StackRequests.Deploy deploy when deploy.options().accepted().isEmpty() && !(deploy.origin() instanceof RevisionOrigin.Imported) ->
+                model(before, deploy.stack().services(), deploy.options().prune());
+            case ServiceRequests.Create create when create.consent().tokens().isEmpty() -> model(before, List.of(create.spec()), false);
+            case ServiceRequests.Update update when update.consent().tokens().isEmpty() -> model(before, List.of(update.spec()), false);
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<HazardModel> model(ClusterState before, List<ServiceSpec> specs, boolean prunes) {
+        return Optional.of(new HazardModel(world, before, specs, prunes))
+                .filter(_ -> Consent.NONE.withLabelsOf(specs).tokens().isEmpty());
+    }
+
+    private <T> Request.Planned<T> plan(Request<T> request) {
+        return request.plan(world.leader.withPendingRequests(), new Request.Context(world.now, world.leader::newId));
+    }
+
+    private <T> Optional<T> apply(Request.Planned<T> planned) {
+        switch (planned) {
             case Request.Planned.Refused<T>(var why) -> {
                 refusal = why.message();
                 return Optional.empty();

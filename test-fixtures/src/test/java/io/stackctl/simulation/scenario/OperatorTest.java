@@ -43,6 +43,7 @@ class OperatorTest {
                             "record read",
                             "record read after a rename",
                             "loss announced",
+"certain detach", "certain split", "certain overlap",
                             "automatic failover",
                             "manual failover",
                             "switchover",

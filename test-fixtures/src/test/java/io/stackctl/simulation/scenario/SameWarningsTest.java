@@ -2,6 +2,8 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.stackctl.plan.Hazard;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
@@ -63,16 +65,6 @@ class SameWarningsTest {
     static Stream<Edit> edits() {
         return Stream.of(Reading.STACKCTL, Reading.PROJECT)
                 .flatMap(reading -> Stream.of(
-                        new Edit(
-                                reading,
-                                DATA + ", " + ONE_PER_NODE.formatted(1),
-                                DATA + ", " + ONE_PER_NODE.formatted(2),
-                                "use separate copies on n0, n1"),
-                        new Edit(
-                                reading,
-                                DATA,
-                                DATA + ", deploy: {update_config: {order: start-first}}",
-                                "two tasks will write"),
                         new Edit(reading, SECRET, "environment: [API_KEY]", "loses the current value of API_KEY"),
                         new Edit(
                                 reading,
@@ -118,17 +110,46 @@ class SameWarningsTest {
         paths.forEach((path, warnings) -> assertThat(warnings).as(path).isEqualTo(diff.warnings()));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            user: a                                                               | detach:shop_data
+            volumes: ["data:/other"]                                              | detach:shop_data
+            volumes: ["data:/data"], deploy: {replicas: 3}                        | split:shop_data
+            volumes: ["data:/data"], deploy: {update_config: {order: start-first}} | overlap:shop_db
+            """)
+    void everyPathButARollbackRefusesTheSameHazard(String after, String token) {
+        // The earlier revision gives the rollbacks a target. The third replica must not have data yet.
+        apply(deploy(Reading.STACKCTL, after.replace("replicas: 3", "replicas: 2")));
+        apply(deploy(Reading.STACKCTL, DATA));
+        addNode("n1");
+        var deploy = deploy(Reading.STACKCTL, after);
+        StackPlan diff = ComposeCluster.accepted(deploy.preview(world.state));
+        ServiceSpec wanted = plannedSpec(diff);
+
+        assertThat(diff.hazards()).extracting(Hazard::token).containsExactly(token);
+        for (Request<?> request : List.<Request<?>>of(
+                deploy, handlers.update(live(), wanted, false), handlers.dockerUpdate(live(), wanted), dockerDeploy(wanted))) {
+            assertThat(handlers.queryOnce(request)).isEmpty();
+            assertThat(handlers.refusal()).contains("nothing was changed").endsWith(token);
+        }
+        reply(rollback());
+        reply(new ServiceRequests.Rollback(handlers.id(), live().name()));
+
+        apply(deploy);
+        assertThat(handlers.queryOnce(deploy(Reading.STACKCTL, after + ", hostname: next"))).as(handlers.refusal()).isPresent();
+    }
+
     @Test
     void aNewServiceGetsTheWarningsOfAFirstDeploy() {
         // The stack's network must exist for the single service.
         apply(request(Reading.STACKCTL, "services: {other: {image: good}}"));
         addNode("n1");
-        String keys = DATA + ", " + SCTP + ", deploy: {replicas: 2, placement: {preferences: [{spread: zone}]}}";
+        String keys = DATA + ", " + SCTP + ", deploy: {placement: {preferences: [{spread: zone}]}}";
         var deploy = deploy(Reading.STACKCTL, keys);
         var create = handlers.create(deploy.stack().services().getFirst(), false);
 
         List<String> expected = stackWarnings(deploy);
-        assertThat(expected).hasSize(3);
+        assertThat(expected).hasSize(2);
         assertThat(warnings(create)).isEqualTo(expected);
         assertThat(warnings(new PartOfStack<>(create, STACK, false))).isEqualTo(expected);
     }

@@ -4,6 +4,7 @@ import static io.stackctl.simulation.scenario.ReleaseSteps.deploy;
 import static io.stackctl.simulation.scenario.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.plan.Hazard;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
@@ -317,10 +318,12 @@ class VolumePlacementTest {
 
     @Test
     void startFirstIsReportedAsTwoWriters() {
-        assertThat(plan("db good:1 replicas=1 volume=data start-first").warnings())
+        assertThat(plan("db good:1 replicas=1 volume=data start-first").hazards())
                 .singleElement()
+                .returns("overlap:a_db", Hazard::token)
+                .extracting(Hazard::harm)
                 .asString()
-                .contains("two tasks will write to volume a_data");
+                .contains("two versions would write volume a_data");
     }
 
     @Test

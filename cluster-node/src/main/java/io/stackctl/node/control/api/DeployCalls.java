@@ -57,7 +57,7 @@ final class DeployCalls {
         var before = publisher.state();
         var notes = discovered.notes(before);
         var deployed =
-                Replies.await(loop.submit(new QuarantineRetry<>(discovered.wrap(decoded.request()), stack.name())));
+                new DisprovenHazards(volumes).submit(discovered.wrap(decoded.request()), request -> Replies.await(loop.submit(new QuarantineRetry<>(request, stack.name()))));
         var reply = DeployReplies.reply(deployed, stack.name(), decoded.unchecked(), publisher.state());
         return reply.toBuilder()
                 .clearDataLoss()
@@ -85,6 +85,8 @@ final class DeployCalls {
         var plan = planned.toBuilder()
                 .clearDataLoss()
                 .addAllDataLoss(volumes.withoutEmptyVolumes(planned.getDataLossList(), state))
+.clearHazards()
+.addAllHazards(new DisprovenHazards(volumes).removeFrom(planned.getHazardsList()))
                 .build();
         // A port conflict names the process that holds the port on a node, so only callers that may deploy get this
         // check.

@@ -1,5 +1,6 @@
 package io.stackctl.node.control.api;
 
+import java.util.Set;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.spec.ServiceSpec;
@@ -22,4 +23,7 @@ public interface VolumeSurvey {
      * before the plan is applied.
      */
     List<DataLossMessage> withoutEmptyVolumes(List<DataLossMessage> losses, ClusterState before);
+
+    /** Returns those of the named volumes of which every copy is known to be empty. */
+    Set<String> emptyVolumes(List<String> names);
 }

@@ -1,5 +1,6 @@
 package io.stackctl.node.control.loop;
 
+import java.util.Set;
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
@@ -27,8 +28,16 @@ public interface Request<T> {
     /** Returns the response to a retry of a request that was already applied. */
     T replyToRetry(Answered result);
 
-    /** Inputs to planning other than the state. */
-    record Context(Instant now, Ids ids) {}
+    /**
+     * Inputs to planning other than the state.
+     *
+     * @param disproven the tokens of the hazards that the nodes have shown to be harmless
+     */
+    record Context(Instant now, Ids ids, Set<String> disproven) {
+        public Context(Instant now, Ids ids) {
+            this(now, ids, Set.of());
+        }
+    }
 
     /** The result of planning. */
     sealed interface Planned<T> {

@@ -20,12 +20,17 @@ import java.util.Optional;
  * Refuses a change whose hazards are not all accepted, and records in the stack who accepted them. It is open while a
  * manager is older, so that the outcome does not depend on which manager leads.
  */
-public record HazardGate(ClusterState before, Instant now, Consent consent) {
+public record HazardGate(ClusterState before, Request.Context context, Consent consent) {
     /** A refusal must fit in the metadata of a response. Any further hazards are listed once these are accepted. */
     private static final int MAX_LISTED = 200;
 
+    public Instant now() {
+        return context.now();
+    }
+
     /** Returns the change or its refusal. The history of the named stack, if it exists, records the consent. */
-    public <T> Request.Planned<T> pass(Request.Planned.Accepted<T> planned, List<Hazard> hazards, String stack) {
+    public <T> Request.Planned<T> pass(Request.Planned.Accepted<T> planned, List<Hazard> found, String stack) {
+        List<Hazard> hazards = found.stream().filter(hazard -> !context.disproven().contains(hazard.token())).toList();
         if (hazards.isEmpty() || !Feature.HAZARDS.existsIn(before.settings().format())) {
             return planned;
         }
@@ -48,7 +53,7 @@ public record HazardGate(ClusterState before, Instant now, Consent consent) {
             return changes;
         }
         var acceptances = new ArrayList<>(stack.get().acceptances());
-        acceptances.add(new Acceptance(now, consent.author(), "", HazardText.tokens(hazards)));
+        acceptances.add(new Acceptance(now(), consent.author(), "", HazardText.tokens(hazards)));
         var all = new ArrayList<>(changes);
         all.add(new Change.PutStack(stack.get().withAcceptances(acceptances)));
         return all;

@@ -231,7 +231,7 @@ public final class ServiceRequests {
     }
 
     private static HazardGate gate(ClusterState state, Request.Context context, Consent consent, ServiceSpec spec) {
-        return new HazardGate(state, context.now(), consent.withLabelsOf(List.of(spec)));
+        return new HazardGate(state, context, consent.withLabelsOf(List.of(spec)));
     }
 
     private static Request.Planned<Result> gated(

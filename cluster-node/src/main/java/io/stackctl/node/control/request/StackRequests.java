@@ -90,7 +90,7 @@ public final class StackRequests {
             }
             var planContext = new PlanContext(context.now(), context.ids(), author, message, gitRevision, origin);
             var gate = new HazardGate(
-                    state, context.now(), new Consent(options.accepted(), author).withLabelsOf(stack.services()));
+                    state, context, new Consent(options.accepted(), author).withLabelsOf(stack.services()));
             return planned(
                     withObservedHazards(
                             StackPlanner.deploy(state, effectiveStack(state), options, contents, planContext)),
@@ -173,7 +173,7 @@ public final class StackRequests {
             var planContext = new PlanContext(context.now(), context.ids(), author, message, Optional.empty());
             return planned(
                     StackRollback.forIntent(state, stack, intent, allowPending, planContext),
-                    new HazardGate(state, context.now(), Consent.NONE),
+                    new HazardGate(state, context, Consent.NONE),
                     Immutable.emptyMap());
         }
 

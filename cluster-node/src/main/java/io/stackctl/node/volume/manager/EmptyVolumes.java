@@ -1,5 +1,9 @@
 package io.stackctl.node.volume.manager;
 
+import io.stackctl.cluster.LocalVolume;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.Set;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
@@ -11,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Filters a plan's data loss warnings: omits the discarded anonymous volumes that their nodes report as empty. */
+/** Asks the nodes whether the volumes that a plan gives up are empty, in which case nothing is lost. */
 final class EmptyVolumes {
     private record Copy(NodeId node, String name) {}
 
@@ -45,6 +49,30 @@ final class EmptyVolumes {
                                             .isPresent());
                 })
                 .toList();
+    }
+
+    /** Returns those of the named volumes of which every copy is known to be empty. */
+    static Set<String> among(List<String> names, ClusterState state, VolumeNodes nodes) {
+        List<String> asked = names.stream().distinct().limit(VolumeLimits.MAX_VOLUMES_PER_NODE).toList();
+        if (asked.isEmpty()) {
+            return Set.of();
+        }
+        var query = VolumeQuery.newBuilder().addAllNames(asked).setDiscover(true);
+        var found = nodes.queryAllNodes(query.build(), VolumeLimits.DISCOVERY_TIMEOUT).volumes();
+        var empty = new TreeSet<String>();
+        for (String name : asked) {
+            LocalVolume known = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
+            var copies = new TreeMap<NodeId, Boolean>();
+            found.forEach((node, volumes) -> Optional.ofNullable(volumes.get(name)).ifPresent(volume -> copies.put(node, volume.getEmpty())));
+            // If no location is recorded, a node that did not respond may have the data.
+            boolean complete = known.nodes().isEmpty()
+                    ? state.nodes().keys().allMatch(found::containsKey)
+                    : copies.keySet().containsAll(known.nodes());
+            if (complete && !copies.isEmpty() && !copies.containsValue(false) && !known.hasTransferOrRestore()) {
+                empty.add(name);
+            }
+        }
+        return empty;
     }
 
     private static List<Copy> copies(ClusterState state, DataLossMessage loss) {

@@ -1,5 +1,6 @@
 package io.stackctl.node.volume.manager;
 
+import java.util.Set;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
@@ -85,6 +86,11 @@ public final class VolumeDiscovery implements VolumeSurvey {
     @Override
     public List<DataLossMessage> withoutEmptyVolumes(List<DataLossMessage> losses, ClusterState before) {
         return EmptyVolumes.without(losses, before, nodes);
+    }
+
+    @Override
+    public Set<String> emptyVolumes(List<String> names) {
+        return EmptyVolumes.among(names, publisher.state(), nodes);
     }
 
     private static EngineVolumeState kind(EngineVolumeMessage volume) {

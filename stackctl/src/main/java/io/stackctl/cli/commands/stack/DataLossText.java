@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.stack;
 
+import java.util.function.Function;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.wait.WaitOptions;
@@ -14,19 +15,23 @@ final class DataLossText {
 
     private DataLossText() {}
 
-    /** Prints the section on stderr even with {@code --quiet}, or as events with {@code --progress json}. */
+    /** Prints the losses of an applied plan on stderr even with {@code --quiet}, or as events with {@code --progress json}. */
     static void print(List<DataLoss> losses, CommandContext context, WaitOptions wait, ProgressPrinter printer) {
         if (wait.printsJson()) {
             losses.forEach(loss -> printer.showMessage(
-                    "data loss: " + loss.message(), context.clock().instant()));
+                    "data loss: " + loss.report(), context.clock().instant()));
         } else {
-            section(losses).stream().map(TerminalText::singleLine).forEach(context::printNotice);
+            withHeading(entries(losses, DataLoss::outcome)).stream().map(TerminalText::singleLine).forEach(context::printNotice);
         }
     }
 
     /** The heading and the losses; empty if there are none. */
     static List<String> section(List<DataLoss> losses) {
-        var lines = new ArrayList<>(entries(losses));
+        return withHeading(entries(losses));
+    }
+
+    private static List<String> withHeading(List<String> entries) {
+        var lines = new ArrayList<>(entries);
         if (!lines.isEmpty()) {
             lines.addFirst(HEADING + ":");
         }
@@ -34,10 +39,14 @@ final class DataLossText {
     }
 
     static List<String> entries(List<DataLoss> losses) {
+        return entries(losses, DataLoss::remedy);
+    }
+
+    private static List<String> entries(List<DataLoss> losses, Function<DataLoss, String> advice) {
         var lines = new ArrayList<String>();
         for (var loss : losses) {
             lines.add("! " + loss.subject() + ": " + loss.cause());
-            lines.add("    " + loss.remedy());
+            lines.add("    " + advice.apply(loss));
         }
         return lines;
     }

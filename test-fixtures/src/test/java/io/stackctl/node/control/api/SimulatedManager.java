@@ -98,7 +98,7 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
 
     @Override
     public void deploy(DeployRequest request, StreamObserver<DeployReply> observer) {
-        var deployed = handlers.query(RequestReader.read(request, world.state))
+        var deployed = handlers.queryOnce(RequestReader.read(request, world.state))
                 .orElseThrow(() -> new AssertionError(handlers.refusal()));
         world.settle(STEP);
         DeployReply reply = DeployReplies.reply(deployed, request.getStack().getName(), world.state);
