@@ -5,14 +5,13 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.plan.DataLosses.Finding;
 import io.stackctl.spec.AnonymousVolumeName;
 import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.archive.ArchiveConfigs;
-import io.stackctl.text.ImageName;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.text.ImageName;
 import io.stackctl.volume.VolumeMount;
 import java.util.List;
 import java.util.Optional;
-
 
 /** Decides which {@link DataLosses} need consent: those of written data that the request has not already given up. */
 final class DetachHazards {
@@ -60,14 +59,16 @@ final class DetachHazards {
                         return mountAt(spec, data.target()).isPresent()
                                 || after.volumes().stream().anyMatch(before.volumes()::contains);
                     }
-                    return before.contents().stream().anyMatch(other -> !other.readOnly() && after.keepsAtItsPath(other));
+                    return before.contents().stream()
+                            .anyMatch(other -> !other.readOnly() && after.keepsAtItsPath(other));
                 })
                 .findFirst();
     }
 
     /** A built image is named after its service, so its name changes in a rename. */
     private boolean mayRunSameProgram(ServiceSpec pruned, ServiceSpec added) {
-        return repository(pruned).equals(repository(added)) || (isNamedAfterService(pruned) && isNamedAfterService(added));
+        return repository(pruned).equals(repository(added))
+                || (isNamedAfterService(pruned) && isNamedAfterService(added));
     }
 
     private boolean isNamedAfterService(ServiceSpec spec) {
@@ -108,11 +109,12 @@ final class DetachHazards {
                 .toList();
         var claim = new LocalVolume.Claim(spec.name(), 1);
         return !written.isEmpty()
-                && written.stream().allMatch(mount -> draft.state()
-                        .volumes()
-                        .get(mount.name())
-                        .flatMap(volume -> volume.claims().get(claim))
-                        .isPresent());
+                && written.stream()
+                        .allMatch(mount -> draft.state()
+                                .volumes()
+                                .get(mount.name())
+                                .flatMap(volume -> volume.claims().get(claim))
+                                .isPresent());
     }
 
     private Hazard describe(ServiceSpec spec, DataLosses.Unreachable loss) {
@@ -128,13 +130,17 @@ final class DetachHazards {
         Optional<MountContent> replacement = replacement(spec, data);
         if (replacement.isEmpty()) {
             String place = data.target().isEmpty() ? "" : " at " + data.target();
-            return hazard(volume, spec.name() + " would no longer find its data" + place + "; it is in " + volume, restoreMount(data));
+            return hazard(
+                    volume,
+                    spec.name() + " would no longer find its data" + place + "; it is in " + volume,
+                    restoreMount(data));
         }
         String other = replacement.get().volume();
         boolean empty = replacement.get().transferable() && !isRecorded(other);
         return hazard(
                 volume,
-                spec.name() + " would start on the " + (empty ? "empty " : "") + "volume " + other + "; its data is in " + volume,
+                spec.name() + " would start on the " + (empty ? "empty " : "") + "volume " + other + "; its data is in "
+                        + volume,
                 keyInFile(spec, other)
                         .filter(_ -> empty && data.transferable())
                         .map(key -> "To keep the data, write:  " + key + ": {name: " + volume + "}")
@@ -155,7 +161,11 @@ final class DetachHazards {
     }
 
     private boolean isRecorded(String volume) {
-        return draft.state().volumes().get(volume).filter(known -> !known.copies().isEmpty()).isPresent();
+        return draft.state()
+                .volumes()
+                .get(volume)
+                .filter(known -> !known.copies().isEmpty())
+                .isPresent();
     }
 
     /** The volume's key in the compose file; empty unless the stack gave the volume its name. */
@@ -165,7 +175,9 @@ final class DetachHazards {
                 .anyMatch(mount -> mount instanceof MountSpec.Volume named
                         && named.name().equals(Optional.of(volume))
                         && !ArchiveConfigs.isProjectVolume(named));
-        return declared && volume.startsWith(prefix) ? Optional.of(volume.substring(prefix.length())) : Optional.empty();
+        return declared && volume.startsWith(prefix)
+                ? Optional.of(volume.substring(prefix.length()))
+                : Optional.empty();
     }
 
     private static String restoreMount(MountContent data) {

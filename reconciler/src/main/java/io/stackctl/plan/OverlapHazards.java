@@ -1,10 +1,10 @@
 package io.stackctl.plan;
 
-import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -46,12 +46,15 @@ final class OverlapHazards {
     }
 
     private static boolean startsFirst(ServiceSpec spec) {
-        return !spec.mode().job() && RunOnce.source(spec).isEmpty() && spec.order(spec.update()) == Rollout.Order.START_FIRST;
+        return !spec.mode().job()
+                && RunOnce.source(spec).isEmpty()
+                && spec.order(spec.update()) == Rollout.Order.START_FIRST;
     }
 
     private static Optional<String> writtenVolume(ServiceSpec spec) {
         return MountContent.of(spec).stream()
-                .filter(content -> !content.readOnly() && !PER_TASK.matcher(content.volume()).find())
+                .filter(content -> !content.readOnly()
+                        && !PER_TASK.matcher(content.volume()).find())
                 .map(MountContent::volume)
                 .findFirst();
     }
@@ -60,7 +63,8 @@ final class OverlapHazards {
         return new Hazard(
                 Hazard.Kind.OVERLAP,
                 service,
-                service + " would update with order start-first, so two versions would write volume " + volume + " at the same time",
+                service + " would update with order start-first, so two versions would write volume " + volume
+                        + " at the same time",
                 List.of("Unless the program supports that, which most databases do not, write:  order: stop-first"));
     }
 }

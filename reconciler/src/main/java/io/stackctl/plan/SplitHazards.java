@@ -74,14 +74,17 @@ final class SplitHazards {
     private static boolean hasOneReplicaPerNode(ServiceSpec spec) {
         return spec.placement().maxReplicasPerNode() == 1
                 || spec.ports().stream()
-                        .anyMatch(port -> port.mode() == PortSpec.PublishMode.HOST && port.published().isPresent());
+                        .anyMatch(port -> port.mode() == PortSpec.PublishMode.HOST
+                                && port.published().isPresent());
     }
 
     /** False if the live spec has the same risk, as when an accepted release is retried before its tasks are placed. */
     private static boolean isNewRisk(PlannedService service, String volume) {
         return service.liveSpec()
                 .filter(live -> replicas(live) >= replicas(service.spec())
-                        && live.placement().constraints().equals(service.spec().placement().constraints())
+                        && live.placement()
+                                .constraints()
+                                .equals(service.spec().placement().constraints())
                         && writtenByAllReplicas(live).contains(volume))
                 .isEmpty();
     }
@@ -130,7 +133,8 @@ final class SplitHazards {
         }
         var slot = new Slot.Replica(newest.get().slot());
         return switch (scheduler.allowed(together, spec, slot)) {
-            case VolumeAffinity.Nodes.Any _ -> scheduler.onlyNode(together, spec, slot).isEmpty();
+            case VolumeAffinity.Nodes.Any _ ->
+                scheduler.onlyNode(together, spec, slot).isEmpty();
             case VolumeAffinity.Nodes.Only(var allowed, var _) -> !allowed.contains(home);
             case VolumeAffinity.Nodes.Preferred(var preferred) -> !preferred.contains(home);
             case VolumeAffinity.Nodes.Split _ -> false;
@@ -149,8 +153,9 @@ final class SplitHazards {
         return new Hazard(
                 Hazard.Kind.SPLIT,
                 candidate.volume(),
-                "the " + replicas(candidate.spec()) + " replicas of " + candidate.spec().name()
-                        + " would use separate copies of volume " + candidate.volume() + ", one on each node",
+                "the " + replicas(candidate.spec()) + " replicas of "
+                        + candidate.spec().name() + " would use separate copies of volume " + candidate.volume()
+                        + ", one on each node",
                 List.of(
                         "To share the data, constrain the service to one node, or use a volume driver for shared storage",
                         "If each replica keeps its own data, set max_replicas_per_node: 1; for a cache, set x-disposable: true"));

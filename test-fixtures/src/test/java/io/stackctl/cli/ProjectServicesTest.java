@@ -623,7 +623,7 @@ class ProjectServicesTest {
 
         write(file.formatted("", mount));
         assertThat(run(1, UP + " --service new").err()).contains("volume shop_data", "add --service old");
-        run(0, UP + " --service new --service old");
+        run(0, UP + " --service new --service old --accept detach:shop_data");
 
         write(file.formatted(mount, mount + ", profiles: [next]"));
         assertThat(run(1, UP + " --prune").err()).contains("activate its profile", "stackctl service rm shop_new");

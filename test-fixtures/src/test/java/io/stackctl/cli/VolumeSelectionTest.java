@@ -65,7 +65,10 @@ class VolumeSelectionTest {
                 "shop",
                 mounts.formatted(", passed:/passed"),
                 "{released: {}, passed: {}, taken: {external: true, name: shop_taken}}");
-        deploy("shop", mounts.formatted(""), "{released: {external: true, name: shop_released}, taken: {}}");
+        deploy(
+                "shop",
+                mounts.formatted(""),
+                "{released: {external: true, name: shop_released}, taken: {}}\nx-accept: ['detach:shop_passed']");
         deploy("other", "[data:/data]", "{data: {name: shop_passed}}");
         good("rm shop other");
 

@@ -2,14 +2,14 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -152,7 +152,8 @@ class BoundDirectoriesTest {
                 "../files/acme.json:/acme.json, ../files/state.json:/state.json, {type: bind, source: ../files/copy, target: /copy, x-bind: ";
         // This gives up the directories of the project.
         var arguments = new ArrayList<>(deployment(mounts + "upload}"));
-        arguments.addAll(PrintedTokens.options(node.query(arguments.toArray(String[]::new)).all()));
+        arguments.addAll(PrintedTokens.options(
+                node.query(arguments.toArray(String[]::new)).all()));
         succeed(node, arguments.toArray(String[]::new));
         shell(node, "s0", "printf 'written ' | tee -a /acme.json /state.json /copy");
 

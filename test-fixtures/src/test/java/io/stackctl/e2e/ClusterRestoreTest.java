@@ -70,7 +70,11 @@ class ClusterRestoreTest {
                 node.good("volume", "move", "shop_data", target.name());
                 assertThat(read(node)).isEqualTo("saved\n");
 
-                cluster.deployed(node, "shop", "x-accept: ['detach:shop_data']\n" + STACK.formatted(TestImages.BOX, directory, "renamed:/data"));
+                cluster.deployed(
+                        node,
+                        "shop",
+                        "x-accept: ['detach:shop_data']\n"
+                                + STACK.formatted(TestImages.BOX, directory, "renamed:/data"));
                 write(node, "other");
                 var incomplete = node.run("backup", "restore", "shop");
                 assertThat(incomplete.code()).as(incomplete.all()).isOne();

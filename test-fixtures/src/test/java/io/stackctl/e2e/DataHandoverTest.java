@@ -52,7 +52,8 @@ class DataHandoverTest {
         assertThat(refused.errors()).contains("pgdata: {name: handover_data}", "--accept detach:handover_data");
         assertThat(writers("postgres")).containsExactly("db", "broken", "db", "postgres");
 
-        assertThat(good(deploy("postgres", "pgdata", WRITER, "--quiet", "--accept=detach:handover_data")).errors())
+        assertThat(good(deploy("postgres", "pgdata", WRITER, "--quiet", "--accept=detach:handover_data"))
+                        .errors())
                 .contains("Data that services can no longer reach:", "remains in volume handover_data", recovery);
         good(NODE.host().shell(recovery));
         assertThat(writers("postgres")).containsExactly("db", "broken", "db", "postgres");

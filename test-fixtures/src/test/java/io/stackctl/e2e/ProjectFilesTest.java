@@ -169,7 +169,8 @@ class ProjectFilesTest {
             var settings = FAST.replace("update_config: {", "update_config: {order: start-first, ");
             var file = write(
                             "compose.yml",
-                            "x-accept: ['overlap:shop_web']\nservices: {web: {image: 'app:1', volumes: [./conf:/conf], %s}}".formatted(settings))
+                            "x-accept: ['overlap:shop_web']\nservices: {web: {image: 'app:1', volumes: [./conf:/conf], %s}}"
+                                    .formatted(settings))
                     .toString();
             var before = upload(node, "shop_web");
             assertThat(node.query(

@@ -214,8 +214,10 @@ final class SoakOperator {
         assertThat(losses.isEmpty())
                 .as("whether the plan from %s to %s has no losses: %s", before, stack.stores(), losses)
                 .isEqualTo(stack.stores().keySet().containsAll(before));
-        Stream<String> consent = losses.stream().map(loss -> "--accept=detach:" + loss.path("volume").asString());
-        cluster.run(withFile(Stream.concat(Stream.of("deploy", TIMEOUT), consent).toArray(String[]::new)));
+        Stream<String> consent = losses.stream()
+                .map(loss -> "--accept=detach:" + loss.path("volume").asString());
+        cluster.run(
+                withFile(Stream.concat(Stream.of("deploy", TIMEOUT), consent).toArray(String[]::new)));
         return losses;
     }
 

@@ -352,7 +352,10 @@ class VolumeRemediesTest {
         assertThat(a.dataOf(db)).isEqualTo("b");
 
         a.volumes.write(stack + "_logs", "unmounted rows");
-        a.follow(a.accept(deployment(service("db", "", "")), "detach:" + stack + "_logs"), "volume export", "-o  -> -o " + a.path("") + "/");
+        a.follow(
+                a.accept(deployment(service("db", "", "")), "detach:" + stack + "_logs"),
+                "volume export",
+                "-o  -> -o " + a.path("") + "/");
         assertThat(Path.of(a.path(stack + "_logs.tar"))).content().contains("unmounted rows");
     }
 

@@ -1,23 +1,23 @@
 package io.stackctl.simulation.operator;
 
-import io.stackctl.cluster.reason.RevisionOrigin;
-import io.stackctl.plan.Consent;
-import io.stackctl.plan.HazardText;
-import io.stackctl.plan.Hazard;
-import io.stackctl.cluster.ClusterState;
 import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.node.control.api.DiscoveredVolumes;
 import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.plan.Consent;
+import io.stackctl.plan.Hazard;
+import io.stackctl.plan.HazardText;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.StepwiseDeploy;
 import io.stackctl.simulation.engine.World;
@@ -97,10 +97,13 @@ public final class Handlers {
     /** Empty for a request that the gate does not judge, or that comes with its own consent. */
     private Optional<HazardModel> model(ClusterState before, Request<?> request) {
         return switch (NestedRequests.innermost(request)) {
-            case StackRequests.Deploy deploy when deploy.options().accepted().isEmpty() && !(deploy.origin() instanceof RevisionOrigin.Imported) ->
+            case StackRequests.Deploy deploy
+            when deploy.options().accepted().isEmpty() && !(deploy.origin() instanceof RevisionOrigin.Imported) ->
                 model(before, deploy.stack().services(), deploy.options().prune());
-            case ServiceRequests.Create create when create.consent().tokens().isEmpty() -> model(before, List.of(create.spec()), false);
-            case ServiceRequests.Update update when update.consent().tokens().isEmpty() -> model(before, List.of(update.spec()), false);
+            case ServiceRequests.Create create
+            when create.consent().tokens().isEmpty() -> model(before, List.of(create.spec()), false);
+            case ServiceRequests.Update update
+            when update.consent().tokens().isEmpty() -> model(before, List.of(update.spec()), false);
             default -> Optional.empty();
         };
     }

@@ -8,12 +8,12 @@ import io.stackctl.plan.Hazard;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.project.Colocation;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.Colocation;
 import io.stackctl.storage.SharedStorage;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,9 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
         for (Hazard hazard : refused) {
             world.coverage.count("hazard " + hazard.kind().text());
             Violation.unless(
-                    requested.stream().anyMatch(spec -> mayHarm(hazard, spec)), "a correct edit is refused: %s", hazard);
+                    requested.stream().anyMatch(spec -> mayHarm(hazard, spec)),
+                    "a correct edit is refused: %s",
+                    hazard);
         }
         if (!Feature.HAZARDS.existsIn(before.settings().format())) {
             return;
@@ -66,15 +68,20 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
                         && replicas(spec) > 1
                         && spec.placement().maxReplicasPerNode() != 1
                         && live.filter(old -> replicas(old) >= replicas(spec)
-                                        && old.container().mounts().equals(spec.container().mounts())
-                                        && old.placement().constraints().equals(spec.placement().constraints())
+                                        && old.container()
+                                                .mounts()
+                                                .equals(spec.container().mounts())
+                                        && old.placement()
+                                                .constraints()
+                                                .equals(spec.placement().constraints())
                                         && old.placement().maxReplicasPerNode() != 1
                                         && old.ports().equals(spec.ports()))
                                 .isEmpty();
             case OVERLAP ->
                 hazard.subject().equals(spec.name())
                         && spec.update().order() == Rollout.Order.START_FIRST
-                        && live.filter(old -> startsFirst(old) && !plainVolumes(old).isEmpty())
+                        && live.filter(old ->
+                                        startsFirst(old) && !plainVolumes(old).isEmpty())
                                 .isEmpty();
             default -> false;
         };
@@ -92,7 +99,9 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
             }
         }
         List<MountSpec.Volume> volumes = plainVolumes(spec);
-        if (startsFirst(spec) && !volumes.isEmpty() && live.filter(HazardModel::startsFirst).isEmpty()) {
+        if (startsFirst(spec)
+                && !volumes.isEmpty()
+                && live.filter(HazardModel::startsFirst).isEmpty()) {
             tokens.add("overlap:" + spec.name());
         }
         if (volumes.size() == 1
@@ -126,7 +135,8 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
                 && allSpecs()
                         .filter(other -> !other.name().equals(spec.name()))
                         .flatMap(other -> other.container().mounts().stream())
-                        .noneMatch(mount -> mount instanceof MountSpec.Volume other && other.name().equals(volume.name()));
+                        .noneMatch(mount -> mount instanceof MountSpec.Volume other
+                                && other.name().equals(volume.name()));
     }
 
     private Stream<ServiceSpec> allSpecs() {
@@ -135,8 +145,10 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
 
     /** Whether the new spec has the same storage at the mount's path, and no new mount inside it. */
     private static boolean retains(ServiceSpec old, ServiceSpec spec, MountSpec mount) {
-        List<String> oldPaths = old.container().mounts().stream().map(MountSpec::target).toList();
-        return spec.container().mounts().stream().anyMatch(other -> storage(other).equals(storage(mount)))
+        List<String> oldPaths =
+                old.container().mounts().stream().map(MountSpec::target).toList();
+        return spec.container().mounts().stream()
+                        .anyMatch(other -> storage(other).equals(storage(mount)))
                 && spec.container().mounts().stream()
                         .map(MountSpec::target)
                         .noneMatch(path -> path.startsWith(mount.target() + "/") && !oldPaths.contains(path));
@@ -154,7 +166,8 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
     private static Stream<MountSpec> stores(ServiceSpec spec) {
         return spec.container().mounts().stream()
                 .filter(mount -> !mount.readOnly())
-                .filter(mount -> mount instanceof MountSpec.Bind || (mount instanceof MountSpec.Volume volume && !volume.disposable()));
+                .filter(mount -> mount instanceof MountSpec.Bind
+                        || (mount instanceof MountSpec.Volume volume && !volume.disposable()));
     }
 
     /** The written local volumes whose names have no placeholder. */
@@ -166,7 +179,11 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
     }
 
     private Optional<ServiceSpec> live(ServiceSpec spec) {
-        return before.services().values().filter(service -> !service.removing() && service.name().equals(spec.name())).findFirst().map(before::spec);
+        return before.services()
+                .values()
+                .filter(service -> !service.removing() && service.name().equals(spec.name()))
+                .findFirst()
+                .map(before::spec);
     }
 
     private boolean hasClaims(String service, String volume) {
@@ -178,7 +195,9 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
     }
 
     private static boolean startsFirst(ServiceSpec spec) {
-        return !spec.mode().job() && spec.update().order() == Rollout.Order.START_FIRST && spec.pace().lease().isEmpty();
+        return !spec.mode().job()
+                && spec.update().order() == Rollout.Order.START_FIRST
+                && spec.pace().lease().isEmpty();
     }
 
     private static int replicas(ServiceSpec spec) {

@@ -3,6 +3,8 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Node;
+import io.stackctl.compose.Reading;
+import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.node.control.request.NodeRequests;
 import io.stackctl.node.control.request.StackRequests;
@@ -13,7 +15,6 @@ import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.Handlers;
 import io.stackctl.simulation.operator.OperatorScenario;
 import io.stackctl.wire.proto.DeployRequest;
-import io.stackctl.compose.Reading; import io.stackctl.fixtures.NodeBuilder;  import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,7 +97,8 @@ class DataHazardsTest {
 
         assertThat(tokens(after)).isEqualTo(token == null ? List.of() : List.of(token));
         deploy(after);
-        assertThat(tokens(after.replace("image: good", "image: good, user: next").replace("<<: *db", "<<: *db, user: next")))
+        assertThat(tokens(after.replace("image: good", "image: good, user: next")
+                        .replace("<<: *db", "<<: *db, user: next")))
                 .isEmpty();
     }
 
@@ -147,7 +150,14 @@ class DataHazardsTest {
         deploy(DB);
         addNode("n1");
         var drain = new NodeRequests.Update(
-                handlers.id(), "n1", Optional.of(Node.Availability.DRAIN), Optional.empty(), Map.of(), List.of(), false, new TreeSet<>());
+                handlers.id(),
+                "n1",
+                Optional.of(Node.Availability.DRAIN),
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                false,
+                new TreeSet<>());
         assertThat(handlers.query(drain)).isPresent();
         world.settle(Duration.ofSeconds(5));
 
@@ -172,12 +182,15 @@ class DataHazardsTest {
     }
 
     private void deploy(String services) {
-        assertThat(handlers.query(read(request(services)))).as(handlers.refusal()).isPresent();
+        assertThat(handlers.query(read(request(services))))
+                .as(handlers.refusal())
+                .isPresent();
         world.settle(Duration.ofSeconds(90));
     }
 
     private void remove() {
-        assertThat(handlers.query(new StackRequests.Remove(handlers.id(), List.of("shop")))).isPresent();
+        assertThat(handlers.query(new StackRequests.Remove(handlers.id(), List.of("shop"))))
+                .isPresent();
         world.settle(Duration.ofSeconds(90));
     }
 
@@ -186,7 +199,8 @@ class DataHazardsTest {
     }
 
     private List<Hazard> hazards(DeployRequest.Builder request) {
-        return ComposeCluster.accepted(read(request).preview(world.leader.withPendingRequests())).hazards();
+        return ComposeCluster.accepted(read(request).preview(world.leader.withPendingRequests()))
+                .hazards();
     }
 
     private DeployRequest.Builder request(String services) {

@@ -2,8 +2,6 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.stackctl.plan.Hazard;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
@@ -14,6 +12,7 @@ import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.PartOfStack;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.plan.Hazard;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.simulation.engine.Coverage;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sends each kind of warned change through the manager's handlers for every path. */
@@ -43,7 +43,6 @@ class SameWarningsTest {
     private static final String DATA = "volumes: ['data:/data']";
     private static final String SECRET = "environment: {API_KEY: hush}";
     private static final String SPREAD = "deploy: {placement: {preferences: [{spread: node.labels.zoen}]}}";
-    private static final String ONE_PER_NODE = "deploy: {replicas: %d, placement: {max_replicas_per_node: 1}}";
     private static final String SCTP = "ports: [{target: 80, published: 8080, protocol: sctp}]";
 
     /** {@code before} and {@code after} are keys of the service {@code db}. */
@@ -76,7 +75,7 @@ class SameWarningsTest {
                         new Edit(
                                 reading,
                                 "deploy: {replicas: 2}",
-                                ONE_PER_NODE.formatted(2),
+                                "deploy: {replicas: 2, placement: {max_replicas_per_node: 1}}",
                                 "stays above max_replicas_per_node"),
                         new Edit(
                                 reading,
@@ -128,7 +127,10 @@ class SameWarningsTest {
 
         assertThat(diff.hazards()).extracting(Hazard::token).containsExactly(token);
         for (Request<?> request : List.<Request<?>>of(
-                deploy, handlers.update(live(), wanted, false), handlers.dockerUpdate(live(), wanted), dockerDeploy(wanted))) {
+                deploy,
+                handlers.update(live(), wanted, false),
+                handlers.dockerUpdate(live(), wanted),
+                dockerDeploy(wanted))) {
             assertThat(handlers.queryOnce(request)).isEmpty();
             assertThat(handlers.refusal()).contains("nothing was changed").endsWith(token);
         }
@@ -136,7 +138,9 @@ class SameWarningsTest {
         reply(new ServiceRequests.Rollback(handlers.id(), live().name()));
 
         apply(deploy);
-        assertThat(handlers.queryOnce(deploy(Reading.STACKCTL, after + ", hostname: next"))).as(handlers.refusal()).isPresent();
+        assertThat(handlers.queryOnce(deploy(Reading.STACKCTL, after + ", hostname: next")))
+                .as(handlers.refusal())
+                .isPresent();
     }
 
     @Test

@@ -56,8 +56,10 @@ final class DeployCalls {
         var writerWarnings = volumes.checkOtherWriters(stack.services());
         var before = publisher.state();
         var notes = discovered.notes(before);
-        var deployed =
-                new DisprovenHazards(volumes).submit(discovered.wrap(decoded.request()), request -> Replies.await(loop.submit(new QuarantineRetry<>(request, stack.name()))));
+        var deployed = new DisprovenHazards(volumes)
+                .submit(
+                        discovered.wrap(decoded.request()),
+                        request -> Replies.await(loop.submit(new QuarantineRetry<>(request, stack.name()))));
         var reply = DeployReplies.reply(deployed, stack.name(), decoded.unchecked(), publisher.state());
         return reply.toBuilder()
                 .clearDataLoss()
@@ -85,8 +87,8 @@ final class DeployCalls {
         var plan = planned.toBuilder()
                 .clearDataLoss()
                 .addAllDataLoss(volumes.withoutEmptyVolumes(planned.getDataLossList(), state))
-.clearHazards()
-.addAllHazards(new DisprovenHazards(volumes).removeFrom(planned.getHazardsList()))
+                .clearHazards()
+                .addAllHazards(new DisprovenHazards(volumes).removeFrom(planned.getHazardsList()))
                 .build();
         // A port conflict names the process that holds the port on a node, so only callers that may deploy get this
         // check.

@@ -52,7 +52,8 @@ record DisprovenHazards(VolumeSurvey volumes) {
         List<Hazard> detaching = HazardCodec.fromMessages(messages).stream()
                 .filter(hazard -> hazard.kind() == Hazard.Kind.DETACH)
                 .toList();
-        Set<String> empty = volumes.emptyVolumes(detaching.stream().map(Hazard::subject).toList());
+        Set<String> empty =
+                volumes.emptyVolumes(detaching.stream().map(Hazard::subject).toList());
         return detaching.stream()
                 .filter(hazard -> empty.contains(hazard.subject()))
                 .map(Hazard::token)

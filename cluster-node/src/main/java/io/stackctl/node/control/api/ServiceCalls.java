@@ -49,7 +49,8 @@ final class ServiceCalls {
                 ports.check(decoded.request().id(), List.of(decoded.request().spec()));
         var discovered = volumes.find(List.of(decoded.request().spec()));
         var notes = discovered.notes(publisher.state());
-        var result = new DisprovenHazards(volumes).submit(discovered.wrap(decoded.request()), request -> parts.submit(request, message.getPartOfStack()));
+        var result = new DisprovenHazards(volumes)
+                .submit(discovered.wrap(decoded.request()), request -> parts.submit(request, message.getPartOfStack()));
         var current = Lookup.service(publisher.state(), decoded.request().spec().name());
         return ServiceMessages.reply(result, current, decoded.unchecked()).toBuilder()
                 .addAllWarnings(portWarnings)
@@ -64,7 +65,8 @@ final class ServiceCalls {
                 ports.check(decoded.request().id(), List.of(decoded.request().spec()));
         var discovered = volumes.find(List.of(decoded.request().spec()));
         var notes = discovered.notes(publisher.state());
-        var result = new DisprovenHazards(volumes).submit(discovered.wrap(decoded.request()), request -> parts.submit(request, message.getPartOfStack()));
+        var result = new DisprovenHazards(volumes)
+                .submit(discovered.wrap(decoded.request()), request -> parts.submit(request, message.getPartOfStack()));
         var current = Lookup.service(publisher.state(), message.getServiceId());
         return ServiceMessages.reply(result, current, decoded.unchecked()).toBuilder()
                 .addAllWarnings(portWarnings)

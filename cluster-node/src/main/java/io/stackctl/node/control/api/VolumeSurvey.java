@@ -1,11 +1,11 @@
 package io.stackctl.node.control.api;
 
-import java.util.Set;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.proto.DataLossMessage;
 import java.util.List;
+import java.util.Set;
 
 /** Queries the nodes for the facts about volumes that a plan needs and the cluster state does not have. */
 public interface VolumeSurvey {

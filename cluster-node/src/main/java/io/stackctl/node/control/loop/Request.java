@@ -1,6 +1,5 @@
 package io.stackctl.node.control.loop;
 
-import java.util.Set;
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
@@ -9,6 +8,7 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /**

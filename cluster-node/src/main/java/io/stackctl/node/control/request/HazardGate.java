@@ -30,7 +30,9 @@ public record HazardGate(ClusterState before, Request.Context context, Consent c
 
     /** Returns the change or its refusal. The history of the named stack, if it exists, records the consent. */
     public <T> Request.Planned<T> pass(Request.Planned.Accepted<T> planned, List<Hazard> found, String stack) {
-        List<Hazard> hazards = found.stream().filter(hazard -> !context.disproven().contains(hazard.token())).toList();
+        List<Hazard> hazards = found.stream()
+                .filter(hazard -> !context.disproven().contains(hazard.token()))
+                .toList();
         if (hazards.isEmpty() || !Feature.HAZARDS.existsIn(before.settings().format())) {
             return planned;
         }

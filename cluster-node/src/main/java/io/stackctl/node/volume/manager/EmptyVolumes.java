@@ -1,10 +1,7 @@
 package io.stackctl.node.volume.manager;
 
-import io.stackctl.cluster.LocalVolume;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.Set;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.DataLoss;
@@ -13,6 +10,9 @@ import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.VolumeQuery;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Asks the nodes whether the volumes that a plan gives up are empty, in which case nothing is lost. */
@@ -53,17 +53,22 @@ final class EmptyVolumes {
 
     /** Returns those of the named volumes of which every copy is known to be empty. */
     static Set<String> among(List<String> names, ClusterState state, VolumeNodes nodes) {
-        List<String> asked = names.stream().distinct().limit(VolumeLimits.MAX_VOLUMES_PER_NODE).toList();
+        List<String> asked = names.stream()
+                .distinct()
+                .limit(VolumeLimits.MAX_VOLUMES_PER_NODE)
+                .toList();
         if (asked.isEmpty()) {
             return Set.of();
         }
         var query = VolumeQuery.newBuilder().addAllNames(asked).setDiscover(true);
-        var found = nodes.queryAllNodes(query.build(), VolumeLimits.DISCOVERY_TIMEOUT).volumes();
+        var found = nodes.queryAllNodes(query.build(), VolumeLimits.DISCOVERY_TIMEOUT)
+                .volumes();
         var empty = new TreeSet<String>();
         for (String name : asked) {
             LocalVolume known = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
             var copies = new TreeMap<NodeId, Boolean>();
-            found.forEach((node, volumes) -> Optional.ofNullable(volumes.get(name)).ifPresent(volume -> copies.put(node, volume.getEmpty())));
+            found.forEach((node, volumes) ->
+                    Optional.ofNullable(volumes.get(name)).ifPresent(volume -> copies.put(node, volume.getEmpty())));
             // If no location is recorded, a node that did not respond may have the data.
             boolean complete = known.nodes().isEmpty()
                     ? state.nodes().keys().allMatch(found::containsKey)

@@ -1,6 +1,5 @@
 package io.stackctl.node.volume.manager;
 
-import java.util.Set;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
@@ -21,6 +20,7 @@ import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.VolumeQuery;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

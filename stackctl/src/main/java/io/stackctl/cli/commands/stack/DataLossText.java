@@ -1,6 +1,5 @@
 package io.stackctl.cli.commands.stack;
 
-import java.util.function.Function;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.wait.WaitOptions;
@@ -8,6 +7,7 @@ import io.stackctl.plan.DataLoss;
 import io.stackctl.template.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Formats the section of a plan, or of a deploy's output, that lists the data that services can no longer reach. */
 final class DataLossText {
@@ -21,7 +21,9 @@ final class DataLossText {
             losses.forEach(loss -> printer.showMessage(
                     "data loss: " + loss.report(), context.clock().instant()));
         } else {
-            withHeading(entries(losses, DataLoss::outcome)).stream().map(TerminalText::singleLine).forEach(context::printNotice);
+            withHeading(entries(losses, DataLoss::outcome)).stream()
+                    .map(TerminalText::singleLine)
+                    .forEach(context::printNotice);
         }
     }
 
