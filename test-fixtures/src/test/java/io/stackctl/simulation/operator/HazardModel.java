@@ -47,13 +47,24 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
         for (Change change : changes) {
             if (change instanceof Change.PutSpec(var _, var spec)
                     && RunOnce.source(spec).isEmpty()
-                    && requested.stream().anyMatch(asked -> asked.name().equals(spec.name()))) {
+                    && requested.stream().anyMatch(asked -> isAsRequested(spec, asked))) {
                 for (String token : certainHarms(spec)) {
                     world.coverage.count("certain " + token.substring(0, token.indexOf(':')));
                     Violation.unless(tokens.contains(token), "the slip %s of %s is not refused", token, spec.name());
                 }
             }
         }
+    }
+
+    /** Scaling during a release also stores the earlier version with the new replica count, which nobody requested. */
+    private static boolean isAsRequested(ServiceSpec stored, ServiceSpec asked) {
+        return stored.name().equals(asked.name())
+                && stored.container().mounts().equals(asked.container().mounts())
+                && stored.mode().equals(asked.mode())
+                && stored.placement().constraints().equals(asked.placement().constraints())
+                && stored.placement().maxReplicasPerNode() == asked.placement().maxReplicasPerNode()
+                && stored.ports().equals(asked.ports())
+                && startsFirst(stored) == startsFirst(asked);
     }
 
     private boolean mayHarm(Hazard hazard, ServiceSpec spec) {
