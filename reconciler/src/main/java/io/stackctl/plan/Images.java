@@ -4,18 +4,24 @@ import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.ServiceSpec;
 
 /** Determines a service's image when the registry could not be queried. */
-final class Images {
+public final class Images {
     private Images() {}
+
+    /** Whether the spec names, without a digest, the tag for which the running service has recorded one. */
+    public static boolean hasKnownDigest(ServiceSpec wanted, ServiceSpec live) {
+        var image = wanted.container().image();
+        var known = live.container().image();
+        boolean pinnable = !image.contains("@") && wanted.container().pull() != PullPolicy.NEVER;
+        return pinnable && (known.startsWith(image + "@") || known.startsWith(image + ":latest@"));
+    }
 
     /**
      * If the spec names the running image without a digest, returns it with the known digest and platforms. An
      * unreachable registry therefore causes no task to be replaced.
      */
     static ServiceSpec withKnownDigest(ServiceSpec wanted, ServiceSpec live) {
-        var image = wanted.container().image();
         var known = live.container().image();
-        boolean pinnable = !image.contains("@") && wanted.container().pull() != PullPolicy.NEVER;
-        return pinnable && (known.startsWith(image + "@") || known.startsWith(image + ":latest@"))
+        return hasKnownDigest(wanted, live)
                 ? withPlatformsOf(live, wanted.withContainer(wanted.container().withImage(known)))
                 : withKnownPlatforms(wanted, live);
     }

@@ -79,6 +79,7 @@ final class DashboardCommand implements Callable<Integer> {
         options.certificate = context.globals().certificate;
         var childContext =
                 new CommandContext(terminal, context.environment(), context.clock(), context.connector(), options);
+        childContext.reserveStderr();
         int code = Stackctl.run(childContext, line.toArray(String[]::new));
         return new CommandRunner.Result(
                 code, output.toString(StandardCharsets.UTF_8), notices.toString(StandardCharsets.UTF_8));

@@ -149,6 +149,10 @@ final class FastParser {
     }
 
     private void assign(Binding binding) {
+        if (binding.part().isOption()) {
+            boolean flag = binding.part().kind().equals(CommandIndexWriter.FLAG);
+            context.globals().onOption(binding.part().names(), flag ? "true" : binding.value());
+        }
         var names = binding.part().path().split("\\.", -1);
         boolean global = names[0].equals(CommandIndexWriter.GLOBALS);
         Object owner = global ? context.globals() : command;

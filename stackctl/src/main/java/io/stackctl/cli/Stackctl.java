@@ -135,6 +135,12 @@ public final class Stackctl implements Callable<Integer> {
     /** Runs the command, or prints its help if {@code --help} appears before or after its name. */
     private static int execute(CommandContext context, ParseResult parsed) {
         var path = parsed.asCommandLineList();
+        for (var level = parsed; level != null; level = level.subcommand()) {
+            for (var option : level.matchedOptions()) {
+                option.typedValues()
+                        .forEach(value -> context.globals().onOption(List.of(option.names()), String.valueOf(value)));
+            }
+        }
         if (path.stream().noneMatch(CommandLine::isUsageHelpRequested)) {
             var last = path.getLast();
             try {

@@ -259,7 +259,7 @@ class BackupCommandsTest {
 
         backups.overview.addRepositories(
                 backups.overview.getRepositories(0).toBuilder().setName("near"));
-        assertThat(run(0, "backup repository rm far").err()).isEmpty();
+        assertThat(run(0, "backup repository rm far").err()).isEqualTo(CommandRun.CLUSTER_LINE);
     }
 
     @Test

@@ -19,6 +19,9 @@ import java.util.Optional;
 
 /** Runs a command line against a fake cluster and captures its output. */
 public record CommandRun(int code, String out, String err) {
+    /** What every change prints on stderr. */
+    public static final String CLUSTER_LINE = "Cluster: default (unix:///run/stackctl/stackctl.sock)\n";
+
     public static CommandRun of(FakeCluster cluster, String... arguments) {
         return with(Optional.of(cluster), Map.of(), "", arguments);
     }

@@ -82,7 +82,7 @@ class DetachedUpTest {
     void otherDetachedDeploysDoNotWait(String line) {
         shows(updating("web", old(1), old(2)));
         var run = run(line.replace("FILE", file.toString()) + " --timeout 1s");
-        assertThat(run.err()).isEmpty();
+        assertThat(run.err()).isEqualTo(CommandRun.CLUSTER_LINE);
         assertThat(run.code()).isZero();
     }
 

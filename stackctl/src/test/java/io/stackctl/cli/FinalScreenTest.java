@@ -101,7 +101,8 @@ class FinalScreenTest {
 
     @Test
     void anUnknownStackIsNotReportedAsRemoved() {
-        assertThat(screen("rm nothing")).containsExactly("Nothing found in stack: nothing");
+        assertThat(screen("rm nothing"))
+                .containsExactly(CommandRun.CLUSTER_LINE.strip(), "Nothing found in stack: nothing");
     }
 
     @Test

@@ -44,6 +44,6 @@ class RemoveImagesTest {
         var run = CommandRun.of(cluster, "image", "rm", "--force", "--stack", "shop", "web:1");
 
         assertThat(run.out()).isEqualTo("web:1\n");
-        assertThat(run.err()).isEmpty();
+        assertThat(run.err()).isEqualTo(CommandRun.CLUSTER_LINE);
     }
 }

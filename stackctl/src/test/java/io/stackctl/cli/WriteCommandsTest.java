@@ -55,7 +55,7 @@ class WriteCommandsTest {
                         "Removing config demo_config",
                         "Removing network demo_network");
         assertThat(run.err())
-                .startsWith("Nothing found in stack: dmo (did you mean demo?)\n")
+                .startsWith(CommandRun.CLUSTER_LINE + "Nothing found in stack: dmo (did you mean demo?)\n")
                 .contains("\nremoved stack demo and its history (1 service, 1 secret, 1 config, 1 network)\n");
         assertThat(run.code()).isZero();
     }
@@ -75,7 +75,7 @@ class WriteCommandsTest {
     void aDetachedRemovalDoesNotWaitAndUnknownStacksAreNoError() {
         assertThat(CommandRun.of(cluster, "rm", "-d", "demo").code()).isZero();
         var run = CommandRun.of(cluster, "rm", "nothing");
-        assertThat(run.err()).isEqualTo("Nothing found in stack: nothing\n");
+        assertThat(run.err()).isEqualTo(CommandRun.CLUSTER_LINE + "Nothing found in stack: nothing\n");
         assertThat(run.code()).isZero();
     }
 
@@ -84,7 +84,7 @@ class WriteCommandsTest {
         var run = CommandRun.reading(
                 cluster, "supersecretpassword", "secret", "create", "-l", "a=b", "--label", "c", "db_password", "-");
         assertThat(run.out()).isEqualTo("secret-id\n");
-        assertThat(run.err()).isEmpty();
+        assertThat(run.err()).isEqualTo(CommandRun.CLUSTER_LINE);
         assertThat(cluster.created.getFirst().getContent().toStringUtf8()).isEqualTo("supersecretpassword");
         assertThat(Pairs.fromMessages(cluster.created.getFirst().getLabelsList()))
                 .containsEntry("a", "b")
@@ -136,7 +136,7 @@ class WriteCommandsTest {
     void eachSecretIsRemovedForItself() {
         var run = CommandRun.of(cluster, "secret", "rm", "db_password", "nix");
         assertThat(run.out()).isEqualTo("db_password\n");
-        assertThat(run.err()).isEqualTo("secret not found: nix\n");
+        assertThat(run.err()).isEqualTo(CommandRun.CLUSTER_LINE + "secret not found: nix\n");
         assertThat(run.code()).isEqualTo(1);
     }
 

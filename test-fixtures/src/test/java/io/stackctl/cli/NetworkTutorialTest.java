@@ -75,13 +75,14 @@ class NetworkTutorialTest {
         var created = run("network create --driver overlay --attachable --label team=a --label tier=front edge");
         assertThat(created.code()).as(created.err()).isZero();
         assertThat(created.out()).matches("[a-z0-9]{25}\n");
-        assertThat(created.err()).isEmpty();
+        assertThat(created.err()).isEqualTo(ProcessRun.CLUSTER_LINE);
         var id = created.out().strip();
         var subnet = good("network inspect -f {{(index(.IPAM.Config)0).Subnet}} edge");
 
         good("deploy -c " + file + " proxy");
         assertThat(refused("network rm edge"))
-                .isEqualTo("network 'edge' is in use by the following service: proxy_proxy\n");
+                .isEqualTo(
+                        ProcessRun.CLUSTER_LINE + "network 'edge' is in use by the following service: proxy_proxy\n");
         assertThat(good("network inspect --verbose edge"))
                 .contains(
                         "\"Id\": \"" + id + "\"", "\"Name\": \"proxy_proxy.1.", "\"Name\": \"fake\"", "\"team\": \"a\"")
@@ -205,7 +206,8 @@ class NetworkTutorialTest {
         assertThat(refused("network create --subnet fd00:1::/64 a")).contains("--subnet fd00:1::/64 requires --ipv6");
         assertThat(refused("network create --ipv6 --subnet fd00:1::/112 a")).contains("is too small");
         assertThat(refused("network create a.b")).isEqualTo("name must be valid as a DNS name component\n");
-        assertThat(refused("network rm egde")).isEqualTo("network egde not found; did you mean \"edge\"?\n");
+        assertThat(refused("network rm egde"))
+                .isEqualTo(ProcessRun.CLUSTER_LINE + "network egde not found; did you mean \"edge\"?\n");
         assertThat(good("network rm --force nosuch")).isEmpty();
         var missing = run("network inspect nosuch");
         assertThat(missing.code()).isEqualTo(1);

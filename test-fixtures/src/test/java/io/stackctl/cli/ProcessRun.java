@@ -19,8 +19,12 @@ import java.util.function.Supplier;
 
 /** The result of one command run against an in-process cluster. */
 public record ProcessRun(int code, String out, String err) {
+    /** What every change prints on stderr. */
+    public static final String CLUSTER_LINE = "Cluster: default (unix:///run/stackctl/stackctl.sock)\n";
+
     private enum Terminals {
         NONE,
+        DASHBOARD,
         STDOUT,
         STDIN_AND_STDOUT
     }
@@ -37,6 +41,16 @@ public record ProcessRun(int code, String out, String err) {
     static ProcessRun with(
             ProcessCluster cluster, Map<String, String> variables, ByteArrayOutputStream err, String... arguments) {
         return run(cluster::channel, variables, err, Terminals.NONE, arguments);
+    }
+
+    /** Runs the command as {@code stackctl dashboard} does for an action on its page. */
+    public static ProcessRun inDashboard(ProcessCluster cluster, String... arguments) {
+        return run(
+                cluster::channel,
+                Map.of("USER", "tester"),
+                new ByteArrayOutputStream(),
+                Terminals.DASHBOARD,
+                arguments);
     }
 
     /** Runs the command with stdout on a terminal. */
@@ -78,7 +92,7 @@ public record ProcessRun(int code, String out, String err) {
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 InputStream.nullInputStream(),
                 terminals == Terminals.STDIN_AND_STDOUT,
-                terminals != Terminals.NONE,
+                terminals == Terminals.STDOUT || terminals == Terminals.STDIN_AND_STDOUT,
                 false);
         var context = new CommandContext(
                 terminal,
@@ -86,6 +100,9 @@ public record ProcessRun(int code, String out, String err) {
                 InstantSource.system(),
                 _ -> ClusterClient.over(channels.get()),
                 new GlobalOptions());
+        if (terminals == Terminals.DASHBOARD) {
+            context.reserveStderr();
+        }
         int code = Stackctl.run(context, arguments);
         return new ProcessRun(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }

@@ -13,6 +13,7 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.docker.RegistryImage;
+import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
@@ -65,9 +66,13 @@ class ProjectServicesTest {
     private final Map<String, String> digests = new ConcurrentHashMap<>();
     private volatile CompletableFuture<Boolean> registryResponds = CompletableFuture.completedFuture(true);
     private volatile List<Platform> platforms = List.of();
+    private volatile boolean registryIsDown;
     private ProcessCluster cluster;
 
-    private Optional<RegistryImage> lookUp(String image) {
+    private Optional<RegistryImage> lookUp(String image) throws RuntimeFailure {
+        if (registryIsDown) {
+            throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "connection refused");
+        }
         registryResponds.join();
         return Optional.ofNullable(digests.get(image)).map(digest -> new RegistryImage(digest, platforms));
     }
@@ -202,7 +207,7 @@ class ProjectServicesTest {
         variables.put("TAG", "1");
         run(0, UP);
         Service before = service("web");
-        assertThat(run(0, "run -d web").err()).isEmpty();
+        assertThat(run(0, "run -d web").err()).isEqualTo(ProcessRun.CLUSTER_LINE);
         variables.remove("TAG");
         String options = "run -d --env-file " + Files.writeString(directory.resolve("next"), "TAG=2\n") + " -c "
                 + variables.remove("COMPOSE_FILE");
@@ -278,11 +283,46 @@ class ProjectServicesTest {
     }
 
     @Test
+    void aTagWithARecordedDigestFailsTheDeployIfItCannotBeLookedUp() throws IOException {
+        write("services: {web: {<<: *app}}");
+        String first = publish("a");
+        run(0, "deploy --project --timeout 60s");
+        write("services: {web: {<<: *app, environment: {A: b}}}");
+        registryIsDown = true;
+        var before = cluster.state().specs();
+
+        assertThat(run(1, "deploy --project --detach").err())
+                .contains("app:1 of service shop_web", "connection refused", "add --resolve-image changed");
+        assertThat(run(1, "service update --image app:1 shop_web").err()).contains("omit --image");
+        var diff = run(0, "diff --project");
+        assertThat(diff.out() + diff.err()).contains("the deploy would fail", "--resolve-image changed");
+        assertThat(cluster.state().specs()).isEqualTo(before);
+
+        run(0, "deploy --project --timeout 60s --resolve-image changed");
+        assertThat(container("shop_web").image()).isEqualTo(first);
+        run(0, "run -d web");
+    }
+
+    @Test
+    void aTagThatNeverHadADigestIsDeployedWithoutItsRegistry() throws IOException {
+        write("services: {web: {<<: *app}}");
+        publish("a");
+        run(0, "deploy --project --timeout 60s");
+        registryIsDown = true;
+        variables.put("TAG", "2");
+
+        run(1, "deploy --project --strict-images");
+        assertThat(run(0, "deploy --project --timeout 60s").err()).contains("cannot resolve the digest");
+        run(0, "deploy --project --timeout 60s");
+        assertThat(container("shop_web").image()).isEqualTo("app:2");
+    }
+
+    @Test
     void runWarnsOfAMovedTagAndDoesNotWaitForASilentRegistry() throws IOException {
         write("services: {web: {<<: *app, configs: [motd], ports: ['80']}}\nconfigs: {motd: {content: hello}}");
         String first = publish("a");
         run(0, "deploy --project --timeout 60s");
-        assertThat(run(0, "run -d web").err()).isEmpty();
+        assertThat(run(0, "run -d web").err()).isEqualTo(ProcessRun.CLUSTER_LINE);
 
         String second = publish("b");
         run(0, "stop");
@@ -353,7 +393,7 @@ class ProjectServicesTest {
         write(services);
         publish("a");
         runAsDeployer(0, "deploy --project --timeout 60s");
-        assertThat(runAsDeployer(0, "run -d web").err()).isEmpty();
+        assertThat(runAsDeployer(0, "run -d web").err()).isEqualTo(ProcessRun.CLUSTER_LINE);
 
         Files.writeString(scripts.resolve("2.sql"), "two");
         Files.writeString(directory.resolve("token"), "second");

@@ -96,7 +96,7 @@ class WaitingForVolumesTest {
     void aDrainWithoutWaitingNamesTheOnlyCopyAndSuggestsNoImpossibleMove() {
         String drain =
                 "node update --availability drain " + run("node ls -q").out().strip();
-        assertThat(run(drain).err()).isEmpty();
+        assertThat(run(drain).err()).isEqualTo(ProcessRun.CLUSTER_LINE);
         assertThat(run(drain.replace("drain", "active")).code()).isZero();
         deploy();
 
@@ -109,7 +109,7 @@ class WaitingForVolumesTest {
     }
 
     @Test
-    void aPromptNamesTheClusterAndAnEmptySelectionIsPointedOut() {
+    void aPromptNamesTheClusterAndAnEmptySelectionIsRefused() {
         deploy();
 
         assertThat(run("rm --volumes shop").err()).contains("This affects the cluster at unix://");

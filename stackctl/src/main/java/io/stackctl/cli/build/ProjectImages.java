@@ -104,6 +104,9 @@ public final class ProjectImages {
             client.images().checkUploadAllowed(request.stack().name());
         }
 
+        if (!targets.isEmpty() || !uploads.isEmpty()) {
+            context.useDockerEngine();
+        }
         var built = targets.isEmpty() ? request : build(file, targets, request);
         if (shouldUpload && (!preflight.isConclusive() || request.settings().needsFinalImages())) {
             var _ = preflight.check(pinWithoutUpload(built, uploads));

@@ -132,6 +132,11 @@ public final class ClusterClient implements AutoCloseable {
                 connection, ClientInterceptors.intercept(channel, new WaitNotice(connection, notices)), onClose);
     }
 
+    /** Returns a client whose changes need the target's consent. Closing either client closes both. */
+    public ClusterClient withChangeTarget(ChangeTarget target) {
+        return new ClusterClient(connection, ClientInterceptors.intercept(channel, new ChangeGuard(target)), onClose);
+    }
+
     /** Makes later plans and deploys ask the registries again. Until then, they share this client's earlier lookups. */
     public void forgetImageLookups() {
         command.renew();

@@ -13,12 +13,10 @@ import io.stackctl.wire.PastedSecrets;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** A command's access to its environment: the terminal, variables, the clock and the daemon. */
 public record CommandContext(
@@ -87,9 +85,6 @@ public record CommandContext(
     }
 
     private ClusterClient open(Failover failover) throws CommandException, ClusterException, InterruptedException {
-        if (hasEmptySelection()) {
-            printNotice("WARNING: --host or --context is empty, so this command uses " + describeCluster());
-        }
         var expiring = checkCertificate();
         var target = new ClusterTarget(
                 hosts(), contextName().map(contexts()::managersFile), failover, environment, this::printNotice);
@@ -97,7 +92,8 @@ public record CommandContext(
         if (expiring.isPresent()) {
             printNotice(expiring.get().warning(client.currentGrant()));
         }
-        return globals.stale ? client.withStaleReads(this::printNotice) : client;
+        var reader = globals.stale ? client.withStaleReads(this::printNotice) : client;
+        return reader.withChangeTarget(new SelectedCluster(this, reader, failover != Failover.NEVER));
     }
 
     /** Returns an expiring certificate once, however often the command connects. */
@@ -111,13 +107,24 @@ public record CommandContext(
         return expiring;
     }
 
-    /** An unset shell variable produces such a command line. It is accepted, because scripts may rely on the default. */
-    private boolean hasEmptySelection() {
-        return globals.host.isEmpty()
-                && globals.context.isEmpty()
-                && Stream.of("-H", "--host", "--context")
-                        .anyMatch(option -> arguments.contains(option + "=")
-                                || Collections.indexOfSubList(arguments, List.of(option, "")) >= 0);
+    /** Applies the check that every changing call gets, for a command that changes the cluster's hosts over SSH. */
+    public void checkChangeOverSsh(ClusterClient client) throws CommandException {
+        var cluster = new SelectedCluster(this, client, /* anyNode= */ true);
+        var objection = cluster.objection();
+        if (objection.isPresent()) {
+            throw CommandException.error(objection.get());
+        }
+        cluster.onChange();
+    }
+
+    /** Records that the command takes images from the engine that Docker's variables name, which explains why they are set. */
+    public void useDockerEngine() {
+        globals.usesDockerEngine = true;
+    }
+
+    /** Keeps the cluster's name off stderr, for a command whose stderr belongs to a container or appears on the dashboard. */
+    public void reserveStderr() {
+        globals.quiet = true;
     }
 
     /** Names the selected cluster for a message. */

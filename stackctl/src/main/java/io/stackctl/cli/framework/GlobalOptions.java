@@ -5,9 +5,12 @@ import io.stackctl.wire.process.Program;
 import io.stackctl.wire.tls.PemText;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -15,6 +18,15 @@ import picocli.CommandLine.ScopeType;
 public final class GlobalOptions {
     /** Whether this command has already checked when its client certificate expires. */
     volatile boolean certificateChecked;
+
+    /** Whether this command builds images on a Docker Engine, or uploads them from one. */
+    volatile boolean usesDockerEngine;
+
+    /** Whether stderr must carry no notice of the cluster. */
+    volatile boolean quiet;
+
+    private final AtomicBoolean clusterNamed = new AtomicBoolean();
+    private final Set<String> emptyOptions = new HashSet<>();
 
     public static final String HOST_VARIABLE = "STACKCTL_HOST";
     public static final String CONTEXT_VARIABLE = "STACKCTL_CONTEXT";
@@ -56,6 +68,45 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             description = "Read the manager's local state, even without a quorum, and report how old it is")
     public boolean stale;
+
+    /** Receives each option on the command line from its parser. The value of a flag is {@code true} or {@code false}. */
+    public void onOption(List<String> names, String value) {
+        if ((names.contains("--quiet") && value.equals("true"))
+                || (names.contains("--progress")
+                        && (value.equalsIgnoreCase("quiet") || value.equalsIgnoreCase("json")))) {
+            quiet = true;
+        }
+        if (value.isEmpty()) {
+            emptyOptions.addAll(names);
+        }
+    }
+
+    /** Returns true at most once, however many changes the command makes. */
+    boolean shouldNameCluster() {
+        return !quiet && !clusterNamed.getAndSet(true);
+    }
+
+    /** Whether an option or a variable selects the cluster, rather than {@code context use} or the default. */
+    boolean selectsCluster(Map<String, String> environment) {
+        return !host.isEmpty()
+                || !context.isEmpty()
+                || environment.containsKey(CONTEXT_VARIABLE)
+                || environment.containsKey(HOST_VARIABLE);
+    }
+
+    /** Fails on an empty option, or on an empty variable that nothing overrides. An unset shell variable produces both. */
+    public void refuseEmptySelection(Map<String, String> environment) throws CommandException {
+        for (var option : List.of("--host", "--context")) {
+            if (emptyOptions.contains(option)) {
+                throw CommandException.error(
+                        option + " is empty: give it a value, or omit it to use the current context");
+            }
+        }
+        var variable = environment.containsKey(CONTEXT_VARIABLE) ? CONTEXT_VARIABLE : HOST_VARIABLE;
+        if (host.isEmpty() && context.isEmpty() && "".equals(environment.get(variable))) {
+            throw CommandException.error(variable + " is empty: give it a value, or unset it");
+        }
+    }
 
     /** Resolves the daemon's address from the command line, then the environment, then {@code context use}. */
     List<HostAddress> addresses(Map<String, String> environment, NamedContexts contexts) throws CommandException {
@@ -105,6 +156,7 @@ public final class GlobalOptions {
 
     /** Returns the context that provides the daemon's address; empty if a host was specified instead. */
     Optional<String> contextName(Map<String, String> environment, NamedContexts contexts) throws CommandException {
+        refuseEmptySelection(environment);
         if (!host.isEmpty()) {
             return Optional.empty();
         }

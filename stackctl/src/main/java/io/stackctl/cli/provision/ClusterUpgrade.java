@@ -47,6 +47,9 @@ public record ClusterUpgrade(
     public boolean run(List<HostAddress.Ssh> addresses, Backup backup)
             throws CommandException, ClusterException, InterruptedException {
         packages.check();
+        try (var cluster = context.connect()) {
+            context.checkChangeOverSsh(cluster);
+        }
         var targets = check(addresses);
         var pending = targets.stream()
                 .filter(target -> !target.host().isRunning(target.file()))

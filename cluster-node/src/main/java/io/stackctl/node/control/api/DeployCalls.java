@@ -45,6 +45,10 @@ final class DeployCalls {
 
     DeployReply deploy(DeployRequest message) throws StatusException, DecodeException, InterruptedException {
         var decoded = DeployRequests.read(message, publisher.state(), digests);
+        if (decoded.imageFailure().isPresent()) {
+            throw new DecodeException(
+                    "nothing was changed: " + decoded.imageFailure().get());
+        }
         var stack = decoded.request().stack();
         new DetachmentWait(publisher).beforeDeploying(stack);
         var portWarnings = message.getInheritsPorts()

@@ -110,7 +110,10 @@ final class DeployReplies {
         PlanMessage rehearsed = message.getCheckPorts()
                 ? PlanCodec.toMessage(requireAccepted(plan))
                 : rehearsals.describe(state, requireAccepted(plan));
-        return message.getTakesWarnings() ? planWithWarnings(rehearsed, plan, decoded.unchecked(), state) : rehearsed;
+        var unchecked = decoded.unchecked()
+                .withWarnings(decoded.imageFailure().map(failure -> "the deploy would fail: " + failure).stream()
+                        .toList());
+        return message.getTakesWarnings() ? planWithWarnings(rehearsed, plan, unchecked, state) : rehearsed;
     }
 
     /**

@@ -34,6 +34,7 @@ import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.StackCodec;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.NamedContentMessage;
+import io.stackctl.wire.proto.ResolveImageMessage;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,8 +65,9 @@ final class DeployRequests {
      * A decoded deploy.
      *
      * @param unchecked the images that could not be checked, reported to the user whatever the outcome of the request
+     * @param imageFailure why the deploy must fail rather than keep images that may be outdated; a plan only reports it
      */
-    record Decoded(StackRequests.Deploy request, UncheckedImages unchecked) {}
+    record Decoded(StackRequests.Deploy request, UncheckedImages unchecked, Optional<String> imageFailure) {}
 
     static Decoded read(DeployRequest message, ClusterState state, ImageDigests shared) throws DecodeException {
         var vault = new ContentVault(state.settings().contentKey().orElseThrow());
@@ -100,7 +102,22 @@ final class DeployRequests {
             throw new DecodeException(
                     "--strict-images requires a digest for every image: " + String.join("; ", unchecked.warnings()));
         }
-        return new Decoded(new DeployRequests(vault, registryCredentials).request(message, resolved.spec()), unchecked);
+        return new Decoded(
+                new DeployRequests(vault, registryCredentials).request(message, resolved.spec()),
+                unchecked,
+                imageFailure(message, resolved, state));
+    }
+
+    /** {@code --resolve-image changed} consents to the recorded digests, and a retry must get its original response. */
+    private static Optional<String> imageFailure(
+            DeployRequest message, ImageDigests.Resolved<StackSpec> resolved, ClusterState state) {
+        if (message.getResolveImage() == ResolveImageMessage.RESOLVE_IMAGE_CHANGED
+                || state.requests().contains(new RequestId(message.getRequestId()))) {
+            return Optional.empty();
+        }
+        return resolved.unchecked()
+                .describeRecordedTags(resolved.spec().services(), state)
+                .map(failure -> failure + ". To deploy with the images that run now, add --resolve-image changed");
     }
 
     /**

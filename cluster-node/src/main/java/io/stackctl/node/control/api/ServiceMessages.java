@@ -62,6 +62,11 @@ final class ServiceMessages {
         var spec = decode(message.getSpec(), state);
         var registryCredentials = digests.verify(sentCredentials, List.of(spec), state);
         var resolved = resolve(spec, message.getOptions(), state, digests, registryCredentials);
+        var recorded = resolved.unchecked().describeRecordedTags(List.of(resolved.spec()), state);
+        if (recorded.isPresent() && !state.requests().contains(new RequestId(message.getRequestId()))) {
+            throw new DecodeException(
+                    "nothing was changed: " + recorded.get() + ". To keep the image that runs now, omit --image");
+        }
         var request = new ServiceRequests.Update(
                 new RequestId(message.getRequestId()),
                 new ServiceId(message.getServiceId()),

@@ -1,9 +1,13 @@
 package io.stackctl.node.control.registry;
 
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.control.request.Lookup;
+import io.stackctl.plan.Images;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -54,6 +58,32 @@ public record UncheckedImages(
     public UncheckedImages withWarnings(List<String> more) {
         return new UncheckedImages(
                 services, Stream.concat(more.stream(), warnings.stream()).toList(), errors, notes);
+    }
+
+    /**
+     * Describes the tags for which a service has recorded a digest, and which may have moved since. Empty if there are
+     * none.
+     *
+     * @param requested the services after their lookups
+     */
+    public Optional<String> describeRecordedTags(List<ServiceSpec> requested, ClusterState state) {
+        var users = new TreeMap<String, List<String>>();
+        for (var service : requested) {
+            if (services.contains(service.name())
+                    && Lookup.serviceByName(state, service.name())
+                            .filter(live -> Images.hasKnownDigest(service, state.spec(live)))
+                            .isPresent()) {
+                users.computeIfAbsent(service.container().image(), _ -> new ArrayList<>())
+                        .add(service.name());
+            }
+        }
+        if (users.isEmpty()) {
+            return Optional.empty();
+        }
+        var first = users.firstEntry();
+        return Optional.of("cannot look up image " + first.getKey() + " of " + formatServices(first.getValue())
+                + (users.size() > 1 ? ", and " + (users.size() - 1) + " more" : "") + ": "
+                + errors.get(first.getKey()));
     }
 
     /** Returns the warnings, followed by the notes. */

@@ -39,6 +39,7 @@ public final class ShowContextCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        context.globals().refuseEmptySelection(context.environment());
         context.printLine(currentName(context));
         if (followsHostVariable()) {
             context.printNotice(

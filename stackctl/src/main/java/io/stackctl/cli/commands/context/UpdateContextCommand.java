@@ -7,6 +7,7 @@ import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.NamedContexts;
 import io.stackctl.cli.framework.NamedContexts.NamedContext;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -50,6 +51,7 @@ public final class UpdateContextCommand implements Callable<Integer> {
         NamedContexts.check(name);
         var contexts = context.contexts();
         var before = contexts.find(name);
+        context.globals().refuseEmptySelection(Map.of());
         var hostOption = context.globals().host;
         var hosts = hostOption.isEmpty() ? before.hosts() : GlobalOptions.parseHosts(hostOption);
         var host = hosts.getFirst();

@@ -51,6 +51,7 @@ public final class PushImagesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        context.useDockerEngine();
         try (var client = context.connect()) {
             var push = new ImagePush(context, client, quiet);
             var nodes = NodePlatforms.of(client.nodes().nodes());

@@ -69,6 +69,7 @@ public final class AddNodesCommand implements Callable<Integer> {
         var addresses = SshSessions.parse(hosts);
         try (var cluster = context.connect();
                 var logins = new SshSessions(context)) {
+            context.checkChangeOverSsh(cluster);
             if (!new NodeSetup(context, logins, packages, approval, firewall, networkInterface)
                     .add(cluster, addresses, manager ? Node.Role.MANAGER : Node.Role.WORKER, replace)) {
                 return ExitCode.SUCCESS.number();

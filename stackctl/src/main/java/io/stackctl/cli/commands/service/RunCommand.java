@@ -125,6 +125,9 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     @Override
     public Integer call() throws Exception {
         files.requireRegularFiles();
+        if (!detach) {
+            context.reserveStderr();
+        }
         try (var client = context.connect()) {
             boolean bare = BARE_NAME.matcher(source).matches();
             String serviceName = bare ? LocalProject.service(context, files, client, source) : source;

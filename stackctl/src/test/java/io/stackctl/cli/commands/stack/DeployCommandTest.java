@@ -110,7 +110,8 @@ class DeployCommandTest {
                         .setName("demo_web"))
                 .build();
         var run = CommandRun.together(cluster, "deploy", "--detach", "-c", file.toString(), "demo");
-        assertThat(run.out().lines()).containsExactly("WARNING: mind this", "Creating service demo_web");
+        assertThat(run.out().lines())
+                .containsExactly(CommandRun.CLUSTER_LINE.strip(), "WARNING: mind this", "Creating service demo_web");
     }
 
     @Test

@@ -52,7 +52,7 @@ final class Dashboard implements AutoCloseable {
         client = ClusterClient.over(
                 cluster.channel(new RefusedCalls(refused), role, new ReportedBackups(backups), outage));
         server = DashboardServer.start(0, client, staleReads, InstantSource.system(), line -> {
-            var run = ProcessRun.of(cluster, line.toArray(String[]::new));
+            var run = ProcessRun.inDashboard(cluster, line.toArray(String[]::new));
             return new DashboardServer.CommandRunner.Result(run.code(), run.out(), run.err());
         });
         deploy("app:1", 2);
