@@ -18,9 +18,9 @@
 
 variables:
   STACKCTL_IMAGE: maven:3.9.11-eclipse-temurin-25
-  # If the default is missing, compose.yaml, compose.yml or docker-compose.yaml is used.
-  # With --project in STACKCTL_OPTIONS, an empty value finds the files as Compose does. The client image cannot build images.
-  STACKCTL_COMPOSE_FILES: docker-compose.yml
+  # With --project in STACKCTL_OPTIONS, auto finds the files as Compose does, including the override file. The client image cannot build images.
+  # Otherwise it is the first of docker-compose.yml, compose.yaml, compose.yml and docker-compose.yaml that exists.
+  STACKCTL_COMPOSE_FILES: auto
   STACKCTL_RULE: ""
   STACKCTL_OPTIONS: ""
   STACKCTL_DEPLOY_OPTIONS: --strict-images --on-failure rollback --timeout 15m
@@ -80,12 +80,31 @@ variables:
     - export STACKCTL_CERTIFICATE="$(mktemp -d)/job.pem"
     - stackctl swarm trust login --rule "$STACKCTL_RULE"
     - |
-      if [ "$STACKCTL_COMPOSE_FILES" = docker-compose.yml ]; then
-        for file in docker-compose.yml compose.yaml compose.yml docker-compose.yaml; do
-          if [ -e "$file" ]; then STACKCTL_COMPOSE_FILES=$file; break; fi
-        done
-      fi
-    - stackctl diff ${STACKCTL_COMPOSE_FILES:+-c "$STACKCTL_COMPOSE_FILES"} -o markdown $STACKCTL_OPTIONS -- "$STACKCTL_STACK" > stackctl-plan.md
+      # stackctl_choose_files OPTION...: sets stackctl_files. A project gets none, so that the CLI finds them as Compose does.
+      stackctl_choose_files() {
+        stackctl_files=$STACKCTL_COMPOSE_FILES
+        if [ "$stackctl_files" = auto ]; then
+          stackctl_files=docker-compose.yml
+          for option in "$@"; do
+            case $option in
+              -c* | --compose-file*) stackctl_files=docker-compose.yml; break ;;
+              --project | --project=true) stackctl_files= ;;
+            esac
+          done
+        fi
+        if [ "$stackctl_files" = docker-compose.yml ]; then
+          for file in docker-compose.yml compose.yaml compose.yml docker-compose.yaml; do
+            if [ -e "$file" ]; then stackctl_files=$file; break; fi
+          done
+        fi
+      }
+      stackctl_failed() {
+        [ "$1" != 8 ] ||
+          echo 'The deploy would do harm, so nothing was changed. Correct the cause, or add the token above to x-accept in the compose file.' >&2
+        exit "$1"
+      }
+    - stackctl_choose_files $STACKCTL_OPTIONS
+    - stackctl diff ${stackctl_files:+-c "$stackctl_files"} -o markdown $STACKCTL_OPTIONS -- "$STACKCTL_STACK" > stackctl-plan.md
 
 stackctl-diff:
   extends: .stackctl
@@ -125,7 +144,8 @@ stackctl-deploy:
         STACKCTL_CACHE_POLICY: pull-push
     - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
   script:
-    - stackctl deploy ${STACKCTL_COMPOSE_FILES:+-c "$STACKCTL_COMPOSE_FILES"} --report junit=stackctl-deploy.xml --message="$CI_COMMIT_TITLE" $STACKCTL_OPTIONS $STACKCTL_DEPLOY_OPTIONS -- "$STACKCTL_STACK"
+    - stackctl_choose_files $STACKCTL_OPTIONS $STACKCTL_DEPLOY_OPTIONS
+    - stackctl deploy ${stackctl_files:+-c "$stackctl_files"} --report junit=stackctl-deploy.xml --message="$CI_COMMIT_TITLE" $STACKCTL_OPTIONS $STACKCTL_DEPLOY_OPTIONS -- "$STACKCTL_STACK" || stackctl_failed $?
   artifacts:
     when: always
     paths: [stackctl-plan.md]

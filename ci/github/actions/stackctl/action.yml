@@ -12,8 +12,8 @@ inputs:
     description: Name of the stack
     required: true
   compose-files:
-    description: Compose files, separated by commas. If the default is missing, compose.yaml, compose.yml or docker-compose.yaml is used. With --project in the options, an empty value finds them as Compose does
-    default: docker-compose.yml
+    description: Compose files, separated by commas. With --project in the options, auto finds them as Compose does, including the override file. Otherwise it is the first of docker-compose.yml, compose.yaml, compose.yml and docker-compose.yaml that exists
+    default: auto
   command:
     description: diff or deploy. The default is diff for pull requests and merge queues, and deploy for other events
     default: ""

@@ -18,6 +18,8 @@ summary() {
 # failed STEP CODE
 failed() {
   summary "**$1 failed** with exit code $2. The job log has the reason."
+  [ "$2" != 8 ] ||
+    summary "The deploy would do harm, so nothing was changed. Correct the cause, or add the token from the log to \`x-accept\` in the compose file."
   exit "$2"
 }
 
@@ -36,20 +38,34 @@ fi
 
 stackctl swarm trust login --rule "$INPUT_RULE" || failed Login $?
 
-if [ "$INPUT_COMPOSE_FILES" = docker-compose.yml ]; then
-  for file in docker-compose.yml compose.yaml compose.yml docker-compose.yaml; do
-    if [ -e "$file" ]; then INPUT_COMPOSE_FILES=$file; break; fi
-  done
-fi
-
-# Without files, --project finds compose.yaml and its override file.
-set --
-[ -z "$INPUT_COMPOSE_FILES" ] || set -- -c "$INPUT_COMPOSE_FILES"
+# compose_files OPTION...: prints the files to name. It prints none for a project, so that the CLI finds them as Compose does.
+compose_files() {
+  files=$INPUT_COMPOSE_FILES
+  if [ "$files" = auto ]; then
+    files=docker-compose.yml
+    for option in "$@"; do
+      case $option in
+        -c* | --compose-file*) files=docker-compose.yml; break ;;
+        --project | --project=true) files= ;;
+      esac
+    done
+  fi
+  if [ "$files" = docker-compose.yml ]; then
+    for file in docker-compose.yml compose.yaml compose.yml docker-compose.yaml; do
+      if [ -e "$file" ]; then files=$file; break; fi
+    done
+  fi
+  printf '%s' "$files"
+}
 
 # shellcheck disable=SC2086 # A list of options.
-stackctl diff "$@" -o markdown $INPUT_OPTIONS -- "$INPUT_STACK" >>"$GITHUB_STEP_SUMMARY" || failed Plan $?
+files=$(compose_files $INPUT_OPTIONS)
+# shellcheck disable=SC2086
+stackctl diff ${files:+-c "$files"} -o markdown $INPUT_OPTIONS -- "$INPUT_STACK" >>"$GITHUB_STEP_SUMMARY" || failed Plan $?
 [ "$command" = deploy ] || exit 0
 
 # shellcheck disable=SC2086 # Lists of options.
-stackctl deploy "$@" $INPUT_OPTIONS $INPUT_DEPLOY_OPTIONS -- "$INPUT_STACK" || failed Deploy $?
+files=$(compose_files $INPUT_OPTIONS $INPUT_DEPLOY_OPTIONS)
+# shellcheck disable=SC2086
+stackctl deploy ${files:+-c "$files"} $INPUT_OPTIONS $INPUT_DEPLOY_OPTIONS -- "$INPUT_STACK" || failed Deploy $?
 summary '**Deployed.**'

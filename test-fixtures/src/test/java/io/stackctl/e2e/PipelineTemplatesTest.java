@@ -58,8 +58,7 @@ class PipelineTemplatesTest {
             assertThat(cluster.history()).contains("main+302", "--fix \"it\" $(now)");
 
             Files.writeString(workspace.resolve("compose.override.yaml"), "services: {extra: {image: 'nginx:1'}}");
-            var project =
-                    Map.of("STACKCTL_COMPOSE_FILES", "", "STACKCTL_OPTIONS", PipelineCluster.OFFLINE + " --project");
+            var project = Map.of("STACKCTL_OPTIONS", PipelineCluster.OFFLINE + " --project");
             assertThat(cluster.template("merge_request_event", project).summary())
                     .contains("extra");
         }
