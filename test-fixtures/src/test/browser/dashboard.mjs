@@ -152,7 +152,12 @@ async function scaleAService() {
     await see('Enter a whole number', dialog);
   }
   await photograph('invalid');
+  await ask('split a volume');
   await replicas.fill('3');
+  await replicas.press('Enter');
+  await see('would use separate copies', dialog);
+  await dialog.getByLabel('This is intended').check();
+  await photograph('hazard');
   await replicas.press('Enter');
   await see('Scaling demo_web to 3 replicas');
   await see('3/3', page.locator('.heading'));

@@ -10,19 +10,26 @@ import java.util.Optional;
  * @param revisions oldest first, at most {@link Limits#STACK_REVISIONS_MOST}; the last is the current revision
  * @param removing whether its services are being removed; the stack is deleted with the last service
  * @param acceptances the latest accepted hazards, oldest first
+ * @param repositories the Git repositories that deploy its services, as far as they are known
  */
 public record Stack(
-        StackId id, String name, List<StackRevision> revisions, boolean removing, List<Acceptance> acceptances) {
+        StackId id,
+        String name,
+        List<StackRevision> revisions,
+        boolean removing,
+        List<Acceptance> acceptances,
+        List<SourceRepository> repositories) {
     private static final int MAX_ACCEPTANCES = 100;
 
     public Stack {
         revisions = List.copyOf(revisions);
         acceptances = List.copyOf(acceptances);
+        repositories = List.copyOf(repositories);
     }
 
     /** Creates a stack of which nothing is known but its revisions. */
     public Stack(StackId id, String name, List<StackRevision> revisions, boolean removing) {
-        this(id, name, revisions, removing, List.of());
+        this(id, name, revisions, removing, List.of(), List.of());
     }
 
     public Optional<StackRevision> current() {
@@ -46,6 +53,10 @@ public record Stack(
         return StackCopy.of(this)
                 .acceptances(others.subList(Math.max(0, others.size() - MAX_ACCEPTANCES), others.size()))
                 .build();
+    }
+
+    public Stack withRepositories(List<SourceRepository> others) {
+        return StackCopy.of(this).repositories(others).build();
     }
 
     /** Returns a copy that is marked for removal. */

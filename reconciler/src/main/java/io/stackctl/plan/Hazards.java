@@ -22,6 +22,7 @@ final class Hazards {
         hazards.addAll(DetachHazards.of(draft));
         hazards.addAll(SplitHazards.of(draft, after));
         hazards.addAll(OverlapHazards.of(draft));
+        hazards.addAll(RepositoryTakeovers.hazards(draft));
         return hazards.stream().distinct().toList();
     }
 }

@@ -15,7 +15,19 @@ import java.util.Optional;
  */
 @SuppressWarnings("exports")
 public record PlanContext(
-        Instant now, Ids ids, String author, String message, Optional<String> gitRevision, RevisionOrigin origin) {
+        Instant now,
+        Ids ids,
+        String author,
+        String message,
+        Optional<String> gitRevision,
+        RevisionOrigin origin,
+        Checkout checkout) {
+    /** Creates the context of a change that comes from no known repository. */
+    public PlanContext(
+            Instant now, Ids ids, String author, String message, Optional<String> gitRevision, RevisionOrigin origin) {
+        this(now, ids, author, message, gitRevision, origin, Checkout.NONE);
+    }
+
     /** Creates the context of a client's request. */
     public PlanContext(Instant now, Ids ids, String author, String message, Optional<String> gitRevision) {
         this(now, ids, author, message, gitRevision, new RevisionOrigin.Requested());

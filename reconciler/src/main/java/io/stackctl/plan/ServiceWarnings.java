@@ -6,13 +6,10 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Warns about service changes that can cause an outage after the deploy has succeeded. */
 final class ServiceWarnings {
@@ -39,24 +36,6 @@ final class ServiceWarnings {
                 && !spec.mode().job()
                 && !RunTemplates.hasNoReplicas(spec)
                 && spec.restart().condition() == Restart.Condition.NONE;
-    }
-
-    /** Projects in directories of the same name get the same stack by default. */
-    static Optional<String> otherProject(PlanDraft draft) {
-        List<String> deployed =
-                origins(Owners.services(draft.state(), draft.stackId()).map(draft.state()::spec));
-        boolean changesService = draft.planned.stream().anyMatch(PlannedService::changesVersion);
-        return origins(draft.spec().services().stream()).stream()
-                .filter(origin -> changesService && !deployed.isEmpty() && !deployed.contains(origin))
-                .findFirst()
-                .map(origin -> "stack " + draft.spec().name() + " was deployed from " + deployed.getFirst()
-                        + ", and " + origin
-                        + " takes over its services and data; if that is another project, give it its own `name`");
-    }
-
-    private static List<String> origins(Stream<ServiceSpec> specs) {
-        return specs.flatMap(spec -> Stream.ofNullable(spec.labels().get(ProjectLabels.ORIGIN)))
-                .toList();
     }
 
     static List<String> unservedPorts(PlanDraft draft) {

@@ -103,7 +103,7 @@ public final class StackPlanner {
                     Drifts.of(draft),
                     new PlacementPreview(List.of(), List.of(), placement.volumes()),
                     warnings(draft, after),
-                    withoutRollbackStatus(draft, restarts(draft), applies),
+                    finish(draft, restarts(draft), applies),
                     List.of(),
                     List.of());
         }
@@ -120,9 +120,15 @@ public final class StackPlanner {
                 placement,
                 Stream.concat(warnings(draft, after).stream(), preDeploys.warnings.stream())
                         .toList(),
-                withoutRollbackStatus(draft, changes, applies),
+                finish(draft, changes, applies),
                 DataLosses.of(draft),
                 Hazards.of(draft, after));
+    }
+
+    /** Adds the changes that are no part of a preview, because they change no service. */
+    private static List<Change> finish(PlanDraft draft, List<Change> changes, boolean applies) {
+        List<Change> all = withoutRollbackStatus(draft, changes, applies);
+        return applies ? RepositoryTakeovers.recordedIn(all, draft) : all;
     }
 
     /** As in swarm mode, a service that already matches the file no longer reports its last rollback. */
@@ -216,11 +222,10 @@ public final class StackPlanner {
                 .anyMatch(spec -> spec.name().equals(planned.spec().name()));
     }
 
-    /** Only a deploy declares networks and comes from a directory. All other warnings are common to every path. */
+    /** Only a deploy declares networks. All other warnings are common to every path. */
     private static List<String> warnings(PlanDraft draft, ClusterState after) {
         var warnings = new ArrayList<>(NetworkPlanner.warnings(draft));
         warnings.addAll(NetworkPlanner.recurringWarnings(draft));
-        ServiceWarnings.otherProject(draft).ifPresent(warnings::add);
         warnings.addAll(OverriddenChanges.warnings(draft));
         warnings.addAll(ChangeWarnings.of(draft, after, draft.spec().services()));
         return warnings;

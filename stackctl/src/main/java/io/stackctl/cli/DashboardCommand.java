@@ -7,11 +7,13 @@ import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
+import io.stackctl.plan.Hazard;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -80,8 +82,9 @@ final class DashboardCommand implements Callable<Integer> {
         var childContext =
                 new CommandContext(terminal, context.environment(), context.clock(), context.connector(), options);
         childContext.reserveStderr();
-        int code = Stackctl.run(childContext, line.toArray(String[]::new));
+        var hazards = new ArrayList<Hazard>();
+        int code = Stackctl.run(childContext, hazards, line.toArray(String[]::new));
         return new CommandRunner.Result(
-                code, output.toString(StandardCharsets.UTF_8), notices.toString(StandardCharsets.UTF_8));
+                code, output.toString(StandardCharsets.UTF_8), notices.toString(StandardCharsets.UTF_8), hazards);
     }
 }

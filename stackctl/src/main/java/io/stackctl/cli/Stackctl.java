@@ -8,6 +8,7 @@ import io.stackctl.cli.framework.Help;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.TemplateOutput;
 import io.stackctl.cli.translation.ComposeLine;
+import io.stackctl.plan.Hazard;
 import io.stackctl.wire.Build;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -16,6 +17,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -90,7 +92,12 @@ public final class Stackctl implements Callable<Integer> {
     }
 
     /** Runs one command line, reports any failure, and returns the exit code. */
-    public static int run(CommandContext original, String... arguments) {
+    public static int run(CommandContext context, String... arguments) {
+        return run(context, new ArrayList<>(), arguments);
+    }
+
+    /** Adds to {@code refused} the hazards for which the command was refused. */
+    static int run(CommandContext original, List<Hazard> refused, String... arguments) {
         var context =
                 TemplateOutput.withRelaxedEscaping(original.withArguments(List.of(arguments)), List.of(arguments));
         var indexFile = System.getProperty(FastParser.PROPERTY);
@@ -102,14 +109,14 @@ public final class Stackctl implements Callable<Integer> {
                 return (Integer) command.get().call();
             }
         } catch (Exception failure) {
-            return report(context, failure);
+            return report(context, failure, refused);
         }
         var line = createParser(context, arguments);
         line.setParameterExceptionHandler((error, _) -> {
             context.printNotice(UsageErrors.text(error, composeAdvice(context, arguments)));
             return ExitCode.ERROR.number();
         });
-        line.setExecutionExceptionHandler((failure, _, _) -> report(context, failure));
+        line.setExecutionExceptionHandler((failure, _, _) -> report(context, failure, refused));
         line.setExecutionStrategy(parsed -> execute(context, parsed));
         line.setOut(writer(context.terminal().out()));
         // picocli prints the stack trace of a bug, whose message can quote an argument.
@@ -157,6 +164,13 @@ public final class Stackctl implements Callable<Integer> {
         }
         Help.print(context, path.getLast());
         return ExitCode.SUCCESS.number();
+    }
+
+    private static int report(CommandContext context, Exception failure, List<Hazard> refused) {
+        if (failure instanceof CommandException command) {
+            refused.addAll(command.hazards());
+        }
+        return report(context, failure);
     }
 
     /** Prints the failure and returns the exit code. */

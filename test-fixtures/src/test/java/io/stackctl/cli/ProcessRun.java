@@ -7,6 +7,7 @@ import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
 import io.stackctl.cluster.Grant;
 import io.stackctl.node.agent.ProcessCluster;
+import io.stackctl.plan.Hazard;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,11 +15,13 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /** The result of one command run against an in-process cluster. */
-public record ProcessRun(int code, String out, String err) {
+public record ProcessRun(int code, String out, String err, List<Hazard> hazards) {
     /** What every change prints on stderr. */
     public static final String CLUSTER_LINE = "Cluster: default (unix:///run/stackctl/stackctl.sock)\n";
 
@@ -103,7 +106,9 @@ public record ProcessRun(int code, String out, String err) {
         if (terminals == Terminals.DASHBOARD) {
             context.reserveStderr();
         }
-        int code = Stackctl.run(context, arguments);
-        return new ProcessRun(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        var hazards = new ArrayList<Hazard>();
+        int code = Stackctl.run(context, hazards, arguments);
+        return new ProcessRun(
+                code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8), hazards);
     }
 }

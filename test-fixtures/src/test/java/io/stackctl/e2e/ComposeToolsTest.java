@@ -165,17 +165,23 @@ class ComposeToolsTest {
     }
 
     @Test
-    void anotherProjectOfTheSameNameIsNamedWithItsLeftovers() throws IOException {
+    void anotherRepositoryCannotTakeOverAProjectOfTheSameName() throws IOException {
         String file = "services: {%s: {image: '" + TestImages.IDLE + "', restart: always}}";
-        good(project("one/docker", file.formatted("mailer")), "up");
+        String upFrom = "git init -q; git remote add origin https://example.com/%s.git; up";
+        good(project("one/docker", file.formatted("mailer")), upFrom.formatted("one"));
 
         assertThat(runner.script(project("copy/docker", file.formatted("mailer")), "up")
                         .all())
                 .contains("nothing to change")
                 .doesNotContain("WARNING");
-        assertThat(runner.script(project("two/docker", file.formatted("sender")), "up")
+        assertThat(runner.script(project("two/docker", file.formatted("sender")), upFrom.formatted("two"))
                         .all())
-                .contains("two/docker takes over", "still deployed: docker_mailer");
+                .contains("still deployed: docker_mailer");
+        assertThat(runner.script(
+                                project("three/docker", file.formatted("mailer").replace("always", "on-failure")),
+                                upFrom.formatted("three"))
+                        .all())
+                .contains("would take over docker_mailer", "--accept takeover:example.com/one");
     }
 
     private static Path project(String name, String file) throws IOException {

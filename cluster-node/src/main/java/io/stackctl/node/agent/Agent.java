@@ -140,8 +140,12 @@ public final class Agent implements AutoCloseable {
                 new TaskCommands(link, worker, runtime, worker.processes()),
                 features.volumes());
         this.prober = new ConnectivityProber(settings.owner().node(), ProbeLimits.PORT, plane::respondsEncrypted);
-        this.hostProber =
-                new HostProber(plane::portOwner, plane::firewallFaults, plane::blockedPorts, features.resticVersion());
+        this.hostProber = new HostProber(
+                plane::portOwner,
+                plane::firewallFaults,
+                plane::blockedPorts,
+                features.resticVersion(),
+                runtime::volumes);
         this.images = features.images();
         this.applier = new DesiredStateApplier(worker, reporter, plane, disk, this::revisionApplied);
         this.conditions = new ConditionMonitor(worker.leases()::now, () -> current.ifPresent(AgentSession::wakeSender));

@@ -51,6 +51,14 @@ public interface EngineVolumes {
     /** The containers that bind-mount the host directory or a part of it. */
     List<MountingContainer> bindingContainers(String path) throws RuntimeFailure;
 
+    /** A host path that a container of a Compose service binds for writing. */
+    record ComposeBind(String service, String source, String target) {}
+
+    /** The binds of the containers that Compose created for the project, running or not. None if containers cannot be listed. */
+    default List<ComposeBind> composeBinds(String project) throws RuntimeFailure {
+        return List.of();
+    }
+
     /** The directory on the engine's host that contains the local volumes. */
     String directory() throws RuntimeFailure;
 

@@ -123,6 +123,7 @@ final class PortCheckTest {
                 port -> port.published().filter(_ -> taken).map(number -> "nginx has " + number),
                 _ -> FirewallFaults.NONE,
                 _ -> List.of(),
+                Optional::empty,
                 Optional::empty);
         survey.accept(prober.probe(query), node);
         return true;

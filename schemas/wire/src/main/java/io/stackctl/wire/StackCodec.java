@@ -5,6 +5,7 @@ import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ConfigId;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.SecretId;
+import io.stackctl.cluster.SourceRepository;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
@@ -13,6 +14,7 @@ import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.proto.AcceptanceMessage;
 import io.stackctl.wire.proto.RevisionOriginMessage;
+import io.stackctl.wire.proto.SourceRepositoryMessage;
 import io.stackctl.wire.proto.StackMessage;
 import io.stackctl.wire.proto.StackOnFailureMessage;
 import io.stackctl.wire.proto.StackPhaseMessage;
@@ -55,7 +57,23 @@ public final class StackCodec {
                         .setAuthor(acceptance.author())
                         .setCaller(acceptance.caller())
                         .addAllTokens(acceptance.tokens())));
+        stack.repositories().forEach(repository -> message.addRepositories(toMessage(repository)));
         return message.build();
+    }
+
+    private static SourceRepositoryMessage toMessage(SourceRepository repository) {
+        var message = SourceRepositoryMessage.newBuilder()
+                .addAllRemotes(repository.remotes())
+                .addAllServices(repository.services());
+        repository.commit().ifPresent(message::setCommit);
+        return message.build();
+    }
+
+    private static SourceRepository read(SourceRepositoryMessage message) {
+        return new SourceRepository(
+                message.getRemotesList(),
+                Decoding.when(message.hasCommit(), message.getCommit()),
+                message.getServicesList());
     }
 
     public static Stack fromMessage(StackMessage message) throws DecodeException {
@@ -68,7 +86,8 @@ public final class StackCodec {
                 message.getName(),
                 Decoding.each(message.getRevisionsList(), StackCodec::read),
                 message.getRemoving(),
-                Decoding.each(message.getAcceptancesList(), StackCodec::read));
+                Decoding.each(message.getAcceptancesList(), StackCodec::read),
+                Decoding.each(message.getRepositoriesList(), StackCodec::read));
     }
 
     private static Acceptance read(AcceptanceMessage message) throws DecodeException {

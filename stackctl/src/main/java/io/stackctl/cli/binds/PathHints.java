@@ -1,5 +1,6 @@
 package io.stackctl.cli.binds;
 
+import io.stackctl.spec.project.Placeholders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,8 +26,6 @@ final class PathHints {
             Pattern.compile("/(var/lib|var/log|var/opt|bitnami)/[^/]+|/var/lib/postgresql/.*");
     private static final Pattern CONFIGURATION_TARGET =
             Pattern.compile("(/usr/local)?/etc/(?!letsencrypt).*|.*initdb.*");
-    private static final Pattern PLACEHOLDER =
-            Pattern.compile("(?i)\\.(gitkeep|keep|gitignore|empty|placeholder)|readme(\\.md|\\.txt)?");
     private static final List<String> STATE_FILES = List.of(
             "PG_VERSION", "ibdata1", "aria_log_control", "WiredTiger", "dump.rdb", "appendonly.aof", "acme.json");
     private static final Pattern DATABASE = Pattern.compile(".*\\.(db|sqlite3?)");
@@ -70,7 +69,7 @@ final class PathHints {
 
     /** Whether the file exists only to keep its directory in Git. */
     static boolean isPlaceholder(Path file) {
-        return PLACEHOLDER.matcher(name(file)).matches();
+        return Placeholders.includes(name(file));
     }
 
     /** Whether the regular file is one that a database or server maintains. */

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * Knows which files Git tracks and ignores. It reads Git's files directly, so the result is the same on a CI runner without Git, and
@@ -21,8 +20,6 @@ import java.util.regex.Pattern;
 final class WorkTree {
     private static final String GIT = ".git";
     private static final int MAX_TEXT_BYTES = 1 << 20;
-    private static final Pattern REMOTE_NAME =
-            Pattern.compile("(?m)^\\[remote \"origin\"]\\s+url = \\S*[/:]([\\w.-]+?)(?:\\.git)?/?$");
     private static final int SHA1_BYTES = 20;
     private static final int SHA256_BYTES = 32;
 
@@ -59,18 +56,16 @@ final class WorkTree {
                 patterns(common.resolve("info/exclude")));
     }
 
-    /** Names the directory alike in every clone of its repository. Only the last part of the URL is used, because the rest may have a password. */
+    /** Names the directory alike in every clone of its repository. */
     static String origin(Path directory) {
         return repositoryRoot(directory)
-                .flatMap(root -> REMOTE_NAME
-                        .matcher(text(commonDirectory(root).resolve("config")))
-                        .results()
+                .flatMap(root -> GitRemotes.of(text(commonDirectory(root).resolve("config")), root).stream()
                         .findFirst()
-                        .map(name -> name.group(1) + "/" + root.relativize(directory)))
+                        .map(name -> name.substring(name.lastIndexOf('/') + 1) + "/" + root.relativize(directory)))
                 .orElse(directory.toString());
     }
 
-    private static Optional<Path> repositoryRoot(Path directory) {
+    static Optional<Path> repositoryRoot(Path directory) {
         for (Path root = directory; root != null; root = root.getParent()) {
             if (Files.exists(root.resolve(GIT))) {
                 return Optional.of(root);
@@ -84,7 +79,7 @@ final class WorkTree {
         return Files.isDirectory(git) ? git : root.resolve(text(git).strip().replaceFirst("^gitdir: ", ""));
     }
 
-    private static Path commonDirectory(Path root) {
+    static Path commonDirectory(Path root) {
         return gitDirectory(root)
                 .resolve(text(gitDirectory(root).resolve("commondir")).strip());
     }
@@ -185,7 +180,7 @@ final class WorkTree {
     }
 
     /** Like Git, treats an unreadable file as empty. */
-    private static String text(Path file) {
+    static String text(Path file) {
         if (!Files.isRegularFile(file)) {
             return "";
         }

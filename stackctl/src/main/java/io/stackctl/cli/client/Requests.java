@@ -35,7 +35,8 @@ public final class Requests {
             String message,
             Optional<String> gitRevision,
             SortedMap<String, String> registryAuth,
-            DeploySettings settings) {
+            DeploySettings settings,
+            DeploySource source) {
         public Deploy withStack(StackSpec other) {
             return new Deploy(
                     other,
@@ -48,7 +49,8 @@ public final class Requests {
                     message,
                     gitRevision,
                     registryAuth,
-                    settings);
+                    settings,
+                    source);
         }
 
         public Deploy withSettings(DeploySettings other) {
@@ -63,7 +65,8 @@ public final class Requests {
                     message,
                     gitRevision,
                     registryAuth,
-                    other);
+                    other,
+                    source);
         }
 
         /** Returns a copy that the managers refuse unless it has this plan. */
@@ -94,7 +97,8 @@ public final class Requests {
                     other,
                     gitRevision,
                     registryAuth,
-                    settings);
+                    settings,
+                    source);
         }
 
         /**
@@ -113,7 +117,8 @@ public final class Requests {
                     message,
                     gitRevision,
                     registryAuth,
-                    new DeploySettings("", Optional.empty(), 0).skipping(settings.skippedServices()));
+                    new DeploySettings("", Optional.empty(), 0).skipping(settings.skippedServices()),
+                    source);
         }
 
         /** Omits the secret contents. */

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -194,6 +195,14 @@ public final class StackInput {
         var locations = new TreeMap<String, SourceLocation>();
         file.services().forEach((name, service) -> locations.put(name, DiagnosticAnnotations.location(service.span())));
         locations.keySet().removeIf(name -> skipped.contains(stack + "_" + name));
+        var source = DeploySources.find(
+                context,
+                stack,
+                Path.of(files.fileNames().getFirst())
+                        .toAbsolutePath()
+                        .resolveSibling("")
+                        .normalize(),
+                isProject() ? OptionalInt.of(target.format()) : OptionalInt.empty());
         var request = new Requests.Deploy(
                 spec,
                 secrets,
@@ -209,7 +218,8 @@ public final class StackInput {
                         .withStrictImages(strictImages)
                         .accepting(file.accepted())
                         .withStatedRollbackOrders(statedRollbackOrders(stack, file))
-                        .skipping(skipped));
+                        .skipping(skipped),
+                source);
         var fileToBuild = Optional.of(file).filter(_ -> reading.builds());
         var locator = new ViolationLocator(stack, file.tree());
         return new PreparedDeploy(
@@ -304,7 +314,7 @@ public final class StackInput {
         }
     }
 
-    private static int lowestManagerFormat(ClusterClient client) throws ClusterException, InterruptedException {
+    static int lowestManagerFormat(ClusterClient client) throws ClusterException, InterruptedException {
         return ManagerFormats.oldest(client.managers().nodes())
                 .map(ManagerFormats::of)
                 .orElse(Feature.ARCHIVE_SYNC.format());

@@ -48,7 +48,7 @@ public final class AcceptOption {
                 String cluster = context.describeCluster();
                 String heading = "refused on " + cluster + "; " + effect + "\n";
                 if (!context.isPersonPresent() || questions == MAX_QUESTIONS) {
-                    throw new CommandException(ExitCode.HAZARD, heading + text(HazardText.withOptions(hazards)));
+                    throw new CommandException(heading + text(HazardText.withOptions(hazards)), hazards);
                 }
                 String question = "This change would do harm on " + cluster + ":\n" + text(HazardText.lines(hazards));
                 if (!Confirmation.agrees(context, question)) {

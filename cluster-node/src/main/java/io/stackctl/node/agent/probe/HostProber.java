@@ -2,6 +2,7 @@ package io.stackctl.node.agent.probe;
 
 import io.stackctl.node.dataplane.rules.BlockedPort;
 import io.stackctl.node.dataplane.rules.FirewallFaults;
+import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.wire.DecodeException;
@@ -24,7 +25,8 @@ public final class HostProber {
     private final Function<Optional<Integer>, FirewallFaults> firewall;
     private final Function<List<PortSpec>, List<BlockedPort>> blockedPorts;
     private final Supplier<Optional<String>> resticVersion;
-    private final MissingPaths paths = new MissingPaths();
+    private final PathChecks paths = new PathChecks();
+    private final ComposeDirectories composeDirectories;
 
     /**
      * @param portOwners finds the other process that occupies a published port
@@ -34,7 +36,9 @@ public final class HostProber {
             Function<PortSpec, Optional<String>> portOwners,
             Function<Optional<Integer>, FirewallFaults> firewall,
             Function<List<PortSpec>, List<BlockedPort>> blockedPorts,
-            Supplier<Optional<String>> resticVersion) {
+            Supplier<Optional<String>> resticVersion,
+            Supplier<Optional<EngineVolumes>> engine) {
+        this.composeDirectories = new ComposeDirectories(engine, paths);
         this.portOwners = portOwners;
         this.firewall = firewall;
         this.blockedPorts = blockedPorts;
@@ -51,7 +55,8 @@ public final class HostProber {
                 report.addTaken(TakenPortMessage.newBuilder().setIndex(index).setHolder(owner.get()));
             }
         }
-        report.addAllMissingPaths(paths.find(query.getPathsList()));
+        report.addAllMissingPaths(paths.missing(query.getPathsList()));
+        composeDirectories.addTo(report, query);
         report.addAllBlocked(blocked(query.getMeshPortsList()));
         if (query.getFirewall()) {
             var faults = firewall.apply(Optional.of(query.getTunnelPort()).filter(port -> port > 0));

@@ -8,11 +8,13 @@ import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.QuarantineRetry;
 import io.stackctl.node.control.probe.BindCheck;
+import io.stackctl.node.control.probe.ComposeDataCheck;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.plan.Hazard;
 import io.stackctl.plan.Planned;
 import io.stackctl.policy.Permission;
 import io.stackctl.policy.SpecPolicy;
@@ -58,11 +60,12 @@ final class DeployCalls {
         volumes.requireExternalVolumes(stack.services());
         var discovered = volumes.find(stack.services());
         var writerWarnings = volumes.checkOtherWriters(stack.services());
+        var deploy = decoded.request().withObserved(composeData(message, stack, discovered));
         var before = publisher.state();
         var notes = discovered.notes(before);
         var deployed = new DisprovenHazards(volumes)
                 .submit(
-                        discovered.wrap(decoded.request()),
+                        discovered.wrap(deploy),
                         request -> Replies.await(loop.submit(new QuarantineRetry<>(request, stack.name()))));
         var reply = DeployReplies.reply(deployed, stack.name(), decoded.unchecked(), publisher.state());
         return reply.toBuilder()
@@ -87,7 +90,12 @@ final class DeployCalls {
         var discovered = volumes.find(stack.services());
         var writerWarnings = volumes.checkOtherWriters(stack.services());
         var state = publisher.state();
-        var planned = DeployReplies.preview(message, discovered.applyLocations(state), digests, rehearsals);
+        var planned = DeployReplies.preview(
+                message,
+                discovered.applyLocations(state),
+                digests,
+                rehearsals,
+                composeData(message, stack, discovered));
         var plan = planned.toBuilder()
                 .clearDataLoss()
                 .addAllDataLoss(volumes.withoutEmptyVolumes(planned.getDataLossList(), state))
@@ -113,6 +121,15 @@ final class DeployCalls {
                         .addAllWarnings(writerWarnings)
                         .build()
                 : plan;
+    }
+
+    /** Only an admin may name a directory, because the result reveals whether it has files. */
+    private List<Hazard> composeData(DeployRequest message, StackSpec stack, DiscoveredVolumes discovered)
+            throws InterruptedException {
+        var client = Principal.current().grant().role() == Grant.Role.ADMIN
+                ? new ComposeDataCheck.Client(message.getClientHost(), message.getProjectDirectory())
+                : ComposeDataCheck.Client.UNKNOWN;
+        return ports.composeDataCheck().check(stack, client, publisher.state(), discovered::hasData);
     }
 
     /**

@@ -14,6 +14,7 @@ import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.AuditLog;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.plan.Hazard;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Planned;
@@ -93,10 +94,14 @@ final class DeployReplies {
      * plan that has them.
      */
     static PlanMessage preview(
-            DeployRequest message, ClusterState state, ImageDigests digests, PlanRehearsals rehearsals)
+            DeployRequest message,
+            ClusterState state,
+            ImageDigests digests,
+            PlanRehearsals rehearsals,
+            List<Hazard> observed)
             throws StatusException, DecodeException, InterruptedException {
         var decoded = DeployRequests.read(message, state, digests);
-        var plan = decoded.request().preview(state);
+        var plan = decoded.request().withObserved(observed).preview(state);
         var refusal = PolicyRefusals.ofChanges(
                 Principal.current().grant(), state, requireAccepted(plan).changes());
         if (refusal.isPresent()) {

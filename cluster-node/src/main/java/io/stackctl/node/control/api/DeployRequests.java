@@ -15,6 +15,7 @@ import io.stackctl.node.control.request.ContentVault;
 import io.stackctl.node.control.request.DefaultRollbackOrders;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.io.ResponseFieldFilter;
+import io.stackctl.plan.Checkout;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.ObjectKind;
@@ -192,6 +193,7 @@ final class DeployRequests {
                 origin(message),
                 DefaultRollbackOrders.of(
                         stack, message.getStatedRollbackOrdersList(), ResponseFieldFilter.clientFormat()),
+                new Checkout(message.getGitRemotesList(), message.getKnownCommitsList()),
                 List.of());
     }
 

@@ -9,6 +9,7 @@ import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeAdoption;
+import io.stackctl.volume.VolumeAdoption.EngineVolumeState;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,6 +24,12 @@ public record DiscoveredVolumes(List<ServiceSpec> services, VolumeAdoption.NodeV
                     .asException();
         }
         return state.with(adoption.changes());
+    }
+
+    /** Whether a node has reported data in the volume. */
+    boolean hasData(String volume) {
+        return survey.nodes().values().stream()
+                .anyMatch(found -> found.getOrDefault(volume, EngineVolumeState.EMPTY) != EngineVolumeState.EMPTY);
     }
 
     public List<String> notes(ClusterState state) {

@@ -44,6 +44,10 @@ public final class PortCheck {
         return new BindCheck(survey);
     }
 
+    public ComposeDataCheck composeDataCheck() {
+        return new ComposeDataCheck(survey);
+    }
+
     /** Returns a warning for each published port that host firewalls block. An automatic port is checked once it is assigned. */
     public List<String> firewallWarnings(List<ServiceSpec> services) throws InterruptedException {
         var current = state.get();

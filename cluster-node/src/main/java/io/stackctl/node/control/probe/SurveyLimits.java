@@ -37,6 +37,9 @@ final class SurveyLimits {
     /** How long a deploy waits for nodes to report whether they have its bind sources. */
     static final Duration BIND_CHECK_TIMEOUT = Duration.ofSeconds(2);
 
+    /** How long the first deploy of a project's data directory waits for nodes to report what Compose left there. */
+    static final Duration COMPOSE_DATA_TIMEOUT = Duration.ofSeconds(6);
+
     /** Maximum bind source paths in one query. */
     static final int MAX_BIND_PATHS = 256;
 

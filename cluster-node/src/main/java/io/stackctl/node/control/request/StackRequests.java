@@ -11,6 +11,7 @@ import io.stackctl.node.control.loop.CronEvaluator;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.plan.Checkout;
 import io.stackctl.plan.Consent;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
@@ -67,12 +68,24 @@ public final class StackRequests {
             Optional<String> gitRevision,
             RevisionOrigin origin,
             DefaultRollbackOrders defaultOrders,
+            Checkout checkout,
             List<Hazard> observed)
             implements Request<Deployed> {
 
         public Deploy withObserved(List<Hazard> hazards) {
             return new Deploy(
-                    id, stack, contents, logins, options, author, message, gitRevision, origin, defaultOrders, hazards);
+                    id,
+                    stack,
+                    contents,
+                    logins,
+                    options,
+                    author,
+                    message,
+                    gitRevision,
+                    origin,
+                    defaultOrders,
+                    checkout,
+                    hazards);
         }
 
         @Override
@@ -88,7 +101,8 @@ public final class StackRequests {
             if (problem.isPresent()) {
                 return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, problem.get()));
             }
-            var planContext = new PlanContext(context.now(), context.ids(), author, message, gitRevision, origin);
+            var planContext =
+                    new PlanContext(context.now(), context.ids(), author, message, gitRevision, origin, checkout);
             var gate = new HazardGate(
                     state, context, new Consent(options.accepted(), author).withLabelsOf(stack.services()));
             return planned(
@@ -112,7 +126,8 @@ public final class StackRequests {
         }
 
         private io.stackctl.plan.Planned preview(ClusterState state, StackSpec spec, DeployOptions chosen) {
-            var planContext = new PlanContext(state.at(), new RandomIds(), author, message, gitRevision, origin);
+            var planContext =
+                    new PlanContext(state.at(), new RandomIds(), author, message, gitRevision, origin, checkout);
             return StackPlanner.plan(state, spec, chosen, contents, planContext);
         }
 

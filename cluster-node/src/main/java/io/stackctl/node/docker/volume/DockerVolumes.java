@@ -96,6 +96,28 @@ public final class DockerVolumes implements EngineVolumes {
                 .toList();
     }
 
+    @Override
+    public List<ComposeBind> composeBinds(String project) throws RuntimeFailure {
+        var filters = ContainerRequest.object();
+        filters.putArray("label").add("com.docker.compose.project=" + project);
+        return http.call(EngineCall.get("containers", "json").with("all", true).with("filters", filters.toString()))
+                .valueStream()
+                .filter(container -> !container.path("Labels").has(Labels.TASK))
+                .flatMap(container -> container
+                        .path("Mounts")
+                        .valueStream()
+                        .filter(mount -> mount.path("Type").asString("").equals("bind")
+                                && mount.path("RW").asBoolean(true))
+                        .map(mount -> new ComposeBind(
+                                container
+                                        .path("Labels")
+                                        .path("com.docker.compose.service")
+                                        .asString(""),
+                                mount.path("Source").asString(""),
+                                mount.path("Destination").asString(""))))
+                .toList();
+    }
+
     private static MountingContainer readContainer(JsonNode container, Predicate<JsonNode> mounts) {
         var state = container.path("State").asString("");
         return new MountingContainer(

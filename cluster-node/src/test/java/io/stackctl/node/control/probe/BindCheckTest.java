@@ -74,7 +74,12 @@ class BindCheckTest {
         var query = HostQuery.newBuilder()
                 .addAllPaths(List.of(directory.toString(), missing, "bad\0name"))
                 .build();
-        assertThat(new HostProber(_ -> Optional.empty(), _ -> FirewallFaults.NONE, _ -> List.of(), Optional::empty)
+        assertThat(new HostProber(
+                                _ -> Optional.empty(),
+                                _ -> FirewallFaults.NONE,
+                                _ -> List.of(),
+                                Optional::empty,
+                                Optional::empty)
                         .probe(query)
                         .getMissingPathsList())
                 .containsExactly(missing);

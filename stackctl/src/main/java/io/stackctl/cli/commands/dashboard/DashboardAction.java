@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Translates the actions of the dashboard page to stackctl command lines. */
 final class DashboardAction {
@@ -25,9 +26,9 @@ final class DashboardAction {
         return switch (parameters.getOrDefault("what", "")) {
             case "scale" ->
                 NUMBER.test(number)
-                        ? Optional.of(List.of("service", "scale", "--detach", name + "=" + number))
+                        ? Optional.of(accepting(parameters, "service", "scale", "--detach", name + "=" + number))
                         : Optional.empty();
-            case "restart" -> Optional.of(List.of("service", "update", "--detach", "--force", name));
+            case "restart" -> Optional.of(accepting(parameters, "service", "update", "--detach", "--force", name));
             case "rollback" -> Optional.of(List.of("service", "rollback", "--detach", name));
             case "promote" -> Optional.of(List.of("promote", "--detach", name));
             case "abort" -> Optional.of(List.of("abort", "--detach", "--lock-wait", "0", name));
@@ -38,5 +39,15 @@ final class DashboardAction {
                         : Optional.empty();
             default -> Optional.empty();
         };
+    }
+
+    /** Appends the tokens of the hazards that the person has accepted, which are separated by commas. */
+    private static List<String> accepting(Map<String, String> parameters, String... command) {
+        return Stream.concat(
+                        Stream.of(command),
+                        Stream.of(parameters.getOrDefault("accept", "").split(",", -1))
+                                .filter(token -> !token.isEmpty())
+                                .map("--accept="::concat))
+                .toList();
     }
 }

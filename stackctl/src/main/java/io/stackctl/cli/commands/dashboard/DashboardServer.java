@@ -5,6 +5,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.inspect.Fields;
+import io.stackctl.plan.Hazard;
+import io.stackctl.plan.HazardText;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 
 /** Serves the dashboard's page, data and actions. */
 public final class DashboardServer implements AutoCloseable {
@@ -47,8 +50,8 @@ public final class DashboardServer implements AutoCloseable {
 
     /** Runs a stackctl command line on behalf of the user. */
     public interface CommandRunner {
-        /** The exit code of a command, and what it wrote to stdout and to stderr. */
-        record Result(int code, String output, String notices) {}
+        /** The exit code of a command, what it wrote to stdout and to stderr, and the hazards for which it was refused. */
+        record Result(int code, String output, String notices, List<Hazard> hazards) {}
 
         Result run(List<String> line);
     }
@@ -234,6 +237,12 @@ public final class DashboardServer implements AutoCloseable {
                         .put("code", Value.of(result.code()))
                         .put("text", Value.of(result.output() + result.notices()))
                         .put("notices", Value.of(result.notices()))
+                        .put(
+                                "harm",
+                                Value.of(HazardText.lines(result.hazards()).stream()
+                                        .map(String::strip)
+                                        .collect(Collectors.joining("\n"))))
+                        .put("accept", Value.of(String.join(",", HazardText.tokens(result.hazards()))))
                         .value());
     }
 

@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.migration;
 
+import io.stackctl.cli.client.DeploySource;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.CommandContext;
@@ -51,7 +52,8 @@ final class StackRequest {
                 Optional.empty(),
                 credentials,
                 // The old swarm may release its ports some time after it reports its tasks as stopped.
-                new Requests.DeploySettings("", Optional.empty(), 0, Optional.empty(), true));
+                new Requests.DeploySettings("", Optional.empty(), 0, Optional.empty(), true),
+                DeploySource.UNKNOWN);
     }
 
     /**

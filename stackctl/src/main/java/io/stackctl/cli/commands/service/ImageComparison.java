@@ -2,6 +2,7 @@ package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.build.BuildFingerprint;
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.DeploySource;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.FileSelection;
@@ -149,7 +150,8 @@ final class ImageComparison {
                 "",
                 Optional.empty(),
                 new TreeMap<>(),
-                new Requests.DeploySettings("", Optional.empty(), 0));
+                new Requests.DeploySettings("", Optional.empty(), 0),
+                DeploySource.UNKNOWN);
         return FileVersion.changedImage(client.plan(request).plan(), deployed.name());
     }
 }

@@ -1,4 +1,4 @@
-// The actions on services and stacks. Each is confirmed in a dialog, which also shows its error.
+// The actions on services and stacks. Each is confirmed in a dialog, which also shows its error or its hazards.
 import { useConnected } from './connection.js';
 import { Fragment, createContext, h, useContext, useEffect, useLayoutEffect, useRef, useState } from './dom.js';
 import { count } from './format.js';
@@ -115,6 +115,9 @@ function Confirmation({ action, onDone, onClose }) {
   const [replicas, setReplicas] = useState(String(action.replicas));
   const [running, setRunning] = useState(false);
   const [error, setError] = useState('');
+  // The tokens of the hazards that the dialog has shown. Only the checkbox accepts them, so that a repeated Enter does not.
+  const [tokens, setTokens] = useState('');
+  const [accepted, setAccepted] = useState(false);
   const invalid = scales ? replicasError(replicas.trim()) : '';
   useLayoutEffect(() => {
     dialog.current.showModal();
@@ -127,7 +130,9 @@ function Confirmation({ action, onDone, onClose }) {
     const request = scales ? { ...action.request, number: Number(replicas) } : action.request;
     setRunning(true);
     setError('');
-    const { failure, notices } = await post(request);
+    const { failure, notices, accept = '' } = await post(accepted ? { ...request, accept: tokens } : request);
+    setTokens(accept && accepted ? `${tokens},${accept}` : accept);
+    setAccepted(false);
     setRunning(false);
     setError(failure);
     if (!failure) dialog.current?.close();
@@ -146,11 +151,17 @@ function Confirmation({ action, onDone, onClose }) {
           autocomplete: 'off',
           'aria-invalid': Boolean(invalid),
           'aria-describedby': 'replicas-error',
-          onInput: event => setReplicas(event.target.value),
+          onInput: event => {
+            setReplicas(event.target.value);
+            setAccepted(false);
+          },
         })),
         h('p.invalid', { id: 'replicas-error', 'aria-live': 'polite' }, invalid)),
       !connected && h('p.invalid', 'Wait until the dashboard is connected again.'),
       error && h('pre.error', { role: 'alert' }, error),
+      tokens && h('label.consent',
+        h('input', { type: 'checkbox', checked: accepted, onChange: event => setAccepted(event.target.checked) }),
+        'This is intended'),
       h('div.buttons',
         h('button', { type: 'button', disabled: running, onClick: () => dialog.current.close() }, 'Cancel'),
         h('button.primary', { type: 'submit', disabled: !connected, 'aria-disabled': running || Boolean(invalid) }, running ? 'Working…' : action.label))));

@@ -54,12 +54,16 @@ export function useQuery(path, parameters = {}, { every, version } = {}) {
   return result.url === url ? result : {};
 }
 
-/** Runs an action. Returns `failure`, which is empty if the cluster accepted it, and the command's `notices`, such as warnings. */
+/**
+ * Runs an action. Returns `failure`, which is empty if the cluster accepted it, and the command's `notices`, such as warnings.
+ * If the action has hazards, `failure` describes them, and `accept` has their tokens.
+ */
 export async function post(parameters) {
   try {
     const response = await fetch(`do?${new URLSearchParams(parameters)}`, { method: 'POST', headers: { 'X-Stackctl': 'page' } });
     const result = response.ok ? await response.json() : { code: 1, text: await response.text() };
     if (result.code === 0) return { failure: '', notices: result.notices.trim() };
+    if (result.accept) return { failure: `Nothing was changed, because this would do harm:\n${result.harm}`, accept: result.accept };
     return { failure: result.text.trim() || `The command exited with code ${result.code}.` };
   } catch {
     return { failure: NOT_RESPONDING };

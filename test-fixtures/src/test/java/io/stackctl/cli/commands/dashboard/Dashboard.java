@@ -10,6 +10,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.ProcessCluster;
+import io.stackctl.plan.Hazard;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ final class Dashboard implements AutoCloseable {
     private final ProcessCluster cluster;
     private final ReportedRole role = new ReportedRole();
     private final List<BackupStatus> backups = new CopyOnWriteArrayList<>();
+    private final List<Hazard> hazards = new CopyOnWriteArrayList<>();
     private final ManagerOutage outage = new ManagerOutage();
     private final ClusterClient client;
     private final DashboardServer server;
@@ -52,10 +54,21 @@ final class Dashboard implements AutoCloseable {
         client = ClusterClient.over(
                 cluster.channel(new RefusedCalls(refused), role, new ReportedBackups(backups), outage));
         server = DashboardServer.start(0, client, staleReads, InstantSource.system(), line -> {
+            List<Hazard> refusedHazards = hazards.stream()
+                    .filter(hazard -> line.contains("scale") && !line.contains("--accept=" + hazard.token()))
+                    .toList();
+            if (!refusedHazards.isEmpty()) {
+                return new DashboardServer.CommandRunner.Result(8, "", "refused", refusedHazards);
+            }
             var run = ProcessRun.inDashboard(cluster, line.toArray(String[]::new));
-            return new DashboardServer.CommandRunner.Result(run.code(), run.out(), run.err());
+            return new DashboardServer.CommandRunner.Result(run.code(), run.out(), run.err(), run.hazards());
         });
         deploy("app:1", 2);
+    }
+
+    /** Gives every later scaling a hazard that a single node cannot have. */
+    void splitVolume() {
+        hazards.add(new Hazard(Hazard.Kind.SPLIT, "demo_data", "the replicas would use separate copies", List.of()));
     }
 
     /** Deploys the stack's {@code web} service with the given image. */

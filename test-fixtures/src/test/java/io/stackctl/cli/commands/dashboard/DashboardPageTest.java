@@ -40,6 +40,7 @@ class DashboardPageTest {
                                                 state.spec(service).container().image())
                                         .isEqualTo("app:2"));
                     }
+                    case "split a volume" -> dashboard.splitVolume();
                     case "remove the stack" -> dashboard.good("rm", "demo");
                     case "stop the server" -> dashboard.stopServer();
                     default -> throw new AssertionError(request);

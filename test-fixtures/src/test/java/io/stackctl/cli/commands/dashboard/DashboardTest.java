@@ -130,6 +130,17 @@ class DashboardTest {
     }
 
     @Test
+    void anActionWithAHazardRunsOnceItsTokenIsSent() throws Exception {
+        dashboard.splitVolume();
+        String scale = "do?what=scale&name=demo_web&number=3";
+
+        assertThat(query("POST", own(scale), "X-Stackctl: page"))
+                .contains("\"code\":8", "\"harm\":\"the replicas would", "\"accept\":\"split:demo_data\"");
+        assertThat(query("POST", own(scale + "&accept=split:other,split:demo_data"), "X-Stackctl: page"))
+                .contains("\"code\":0");
+    }
+
+    @Test
     void whatACommandRefusesIsReportedWithItsMessage() throws Exception {
         assertThat(query("POST", own("do?what=restart&name=none"), "X-Stackctl: page"))
                 .contains("\"code\":1")

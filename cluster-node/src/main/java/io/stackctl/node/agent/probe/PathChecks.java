@@ -9,22 +9,27 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
-/** Finds the paths that do not exist on this host, without hanging on an unresponsive network file system. */
-final class MissingPaths {
+/** Checks paths on this host, without hanging on an unresponsive network file system. */
+final class PathChecks {
     /** Set while a check runs, so that at most one thread is ever blocked in the kernel. */
     private final AtomicBoolean checkInProgress = new AtomicBoolean();
 
+    List<String> missing(List<String> paths) {
+        return filter(paths, PathChecks::isMissing);
+    }
+
     /** Returns no paths if the file system does not respond in time. */
-    synchronized List<String> find(List<String> paths) {
+    synchronized List<String> filter(List<String> paths, Predicate<String> condition) {
         if (paths.isEmpty() || inContainer() || !checkInProgress.compareAndSet(false, true)) {
             return List.of();
         }
         var result = new CompletableFuture<List<String>>();
         Thread.ofPlatform().daemon().name("path-check").start(() -> {
-            var missing = paths.stream().filter(MissingPaths::isMissing).toList();
+            var matching = paths.stream().filter(condition).toList();
             checkInProgress.set(false);
-            result.complete(missing);
+            result.complete(matching);
         });
         return result.completeOnTimeout(List.of(), ProbeLimits.FILE_CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();

@@ -1,0 +1,160 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SourceRepository;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.format.Feature;
+import io.stackctl.spec.project.ProjectLabels;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Records which Git repository deploys each service of a stack, and finds the deploys that take over another
+ * repository's services. The record belongs to the stack and not to a revision, so no rollback changes it.
+ */
+final class RepositoryTakeovers {
+    private final PlanDraft draft;
+    private final Checkout checkout;
+    private final List<SourceRepository> recorded;
+    private final TreeSet<String> inFile = new TreeSet<>();
+
+    private RepositoryTakeovers(PlanDraft draft) {
+        this.draft = draft;
+        this.checkout = draft.context().checkout();
+        this.recorded = draft.stack().map(Stack::repositories).orElse(List.of());
+        draft.spec().services().forEach(service -> inFile.add(service.name()));
+    }
+
+    static List<Hazard> hazards(PlanDraft draft) {
+        if (draft.context().checkout().remotes().isEmpty()) {
+            return List.of();
+        }
+        var takeovers = new RepositoryTakeovers(draft);
+        return takeovers
+                .others()
+                .flatMap(other -> takeovers.hazard(other).stream())
+                .toList();
+    }
+
+    /** Appends the change that records the deploy's repository, unless that is unknown or recorded already. */
+    static List<Change> recordedIn(List<Change> changes, PlanDraft draft) {
+        if (draft.context().checkout().remotes().isEmpty()
+                || !Feature.HAZARDS.existsIn(draft.state().settings().format())) {
+            return changes;
+        }
+        Stack stack =
+                Owners.stack(draft.state().with(changes), draft.spec().name()).orElseThrow();
+        List<SourceRepository> repositories = new RepositoryTakeovers(draft).repositoriesAfter(!changes.isEmpty());
+        return repositories.equals(stack.repositories())
+                ? changes
+                : Stream.concat(changes.stream(), Stream.of(new Change.PutStack(stack.withRepositories(repositories))))
+                        .toList();
+    }
+
+    private Stream<SourceRepository> others() {
+        return Stream.concat(recorded.stream(), labeled()).filter(repository -> !checkout.isOf(repository));
+    }
+
+    /** For a project's service without a record, its label has at least the last part of the repository's name. */
+    private Stream<SourceRepository> labeled() {
+        var claimed = new TreeSet<String>();
+        recorded.forEach(repository -> claimed.addAll(repository.services()));
+        var servicesByName = new TreeMap<String, List<String>>();
+        liveServices().filter(live -> !claimed.contains(live.name())).forEach(live -> {
+            String origin = draft.state().spec(live).labels().getOrDefault(ProjectLabels.ORIGIN, "");
+            int slash = origin.indexOf('/');
+            if (slash > 0) {
+                servicesByName
+                        .computeIfAbsent(origin.substring(0, slash).toLowerCase(Locale.ROOT), _ -> new ArrayList<>())
+                        .add(live.name());
+            }
+        });
+        Optional<String> commit = draft.revision().flatMap(StackRevision::gitRevision);
+        return servicesByName.entrySet().stream()
+                .map(entry -> new SourceRepository(List.of(entry.getKey()), commit, entry.getValue()));
+    }
+
+    private Stream<Service> liveServices() {
+        return Owners.services(draft.state(), draft.stackId());
+    }
+
+    private Optional<Hazard> hazard(SourceRepository other) {
+        var affected = new TreeSet<String>();
+        var theirs = new TreeSet<>(other.services());
+        liveServices()
+                .filter(live -> theirs.contains(live.name()) && (isChanged(live) || isJoined(live)))
+                .forEach(live -> affected.add(live.name()));
+        if (affected.isEmpty()) {
+            return Optional.empty();
+        }
+        String name = other.remotes().getFirst();
+        return Optional.of(
+                new Hazard(
+                        Hazard.Kind.TAKEOVER,
+                        name,
+                        "the repository " + checkout.remotes().getFirst() + " would take over "
+                                + VolumeWarnings.formatNames(affected) + ", which the repository " + name + " deployed",
+                        List.of(
+                                "To keep both, deploy to a stack of another name; a project sets it with `name:` in its file")));
+    }
+
+    private boolean isChanged(Service live) {
+        Subject subject = Subject.of(live);
+        return draft.steps.stream()
+                        .anyMatch(step -> step instanceof PlanStep.Remove
+                                && step.subject().equals(subject))
+                || draft.planned.stream()
+                        .anyMatch(planned -> planned.spec().name().equals(live.name()) && planned.changesVersion());
+    }
+
+    /** Whether a new service would treat the live one as its own. */
+    private boolean isJoined(Service live) {
+        return inFile.contains(live.name()) && draft.planned.stream().anyMatch(PlannedService::isNew);
+    }
+
+    /** Another repository loses its services only through a hazard, which someone must accept. */
+    private List<SourceRepository> repositoriesAfter(boolean changesStack) {
+        var existing = new TreeSet<>(inFile);
+        liveServices().forEach(live -> existing.add(live.name()));
+        var services = new TreeSet<>(inFile);
+        others().filter(other -> hazard(other).isEmpty())
+                .flatMap(other -> other.services().stream())
+                .filter(name -> draft.liveService(name).isPresent())
+                .forEach(services::remove);
+
+        var remotes = new LinkedHashSet<String>();
+        List<SourceRepository> own = recorded.stream().filter(checkout::isOf).toList();
+        for (SourceRepository repository : own) {
+            remotes.addAll(repository.remotes());
+            repository.services().stream().filter(existing::contains).forEach(services::add);
+        }
+        // Another spelling of a known remote adds nothing, and an alias would make the record less precise.
+        remotes.addAll(checkout.remotesOtherThan(List.copyOf(remotes)));
+        // A new commit alone is not worth a write.
+        Optional<String> commit = changesStack || own.isEmpty()
+                ? draft.context().gitRevision()
+                : own.getFirst().commit();
+
+        var all = new ArrayList<SourceRepository>();
+        for (SourceRepository other : recorded) {
+            List<String> kept = other.services().stream()
+                    .filter(name -> existing.contains(name) && !services.contains(name))
+                    .toList();
+            all.add(new SourceRepository(other.remotes(), other.commit(), kept));
+        }
+        all.add(new SourceRepository(
+                remotes.stream().limit(Checkout.MAX_REMOTES).toList(), commit, List.copyOf(services)));
+        all.removeIf(repository -> repository.services().isEmpty());
+        all.sort(Comparator.comparing(repository -> repository.services().getFirst()));
+        return all;
+    }
+}
