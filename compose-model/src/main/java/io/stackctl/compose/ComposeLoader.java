@@ -28,6 +28,7 @@ public final class ComposeLoader {
     private boolean complete = true;
 
     private Map<Source, Environment> environments = Map.of();
+    private InputTrace trace = new InputTrace();
 
     private ComposeLoader(Environment environment, Files files, Reading reading) {
         this.environment = environment;
@@ -40,7 +41,7 @@ public final class ComposeLoader {
      *
      * @param file the merged model; empty if there are errors
      */
-    public record Loaded(Optional<ComposeFile> file, Diagnostics diagnostics) {}
+    public record Loaded(Optional<ComposeFile> file, Diagnostics diagnostics, InputTrace inputs) {}
 
     /**
      * The result of loading files for display.
@@ -69,7 +70,7 @@ public final class ComposeLoader {
             KeyEffects.report(found.tree(), loader.reading, loader.diagnostics);
         });
         Diagnostics found = NoBreakSpaces.explain(loader.diagnostics.toDiagnostics());
-        return new Loaded(file.filter(_ -> !found.hasErrors()), found);
+        return new Loaded(file.filter(_ -> !found.hasErrors()), found, loader.trace);
     }
 
     /**
@@ -115,6 +116,7 @@ public final class ComposeLoader {
         Optional<Yaml.Mapping> merged = composition.compose(fileNames, directory(fileNames), environment);
         complete = composition.isComplete();
         environments = composition.environments();
+        trace = composition.trace();
         return merged.map(file -> Profiles.select(file, environment))
                 .map(file -> reading == Reading.PROJECT
                         ? ProjectTranslator.apply(

@@ -26,6 +26,7 @@ final class Composition {
     private final ComposeReader reader;
     private final Merger merger;
     private final Map<Source, Environment> environments = new HashMap<>();
+    private final InputTrace trace = new InputTrace();
     private boolean complete = true;
     private int filesRead;
 
@@ -74,13 +75,14 @@ final class Composition {
         Optional<ComposeReader.VersionedFile> first = Optional.empty();
         Interpolator interpolator = new Interpolator(environment, reading, diagnostics);
         for (String name : names) {
-            String path = name.equals(Files.STANDARD_INPUT) ? name : PathNames.resolve(files.workingDirectory(), name);
+            String path = InputTrace.pathOf(name, files.workingDirectory());
             Optional<NormalizedFile> normalizedFile = read(name, path, directory, environment, interpolator);
             if (normalizedFile.isEmpty()) {
                 continue;
             }
             List<String> includeChain = new ArrayList<>(includingFiles);
             includeChain.add(path);
+            trace.addMerged(includeChain.getFirst(), normalizedFile.get());
             Yaml.Mapping extended =
                     new ExtendsResolver(this, merger, environment, diagnostics).resolve(normalizedFile.get());
             Yaml.Mapping resolved = new IncludeResolver(this, environment, files, diagnostics)
@@ -97,6 +99,10 @@ final class Composition {
                 .map(file -> reading == Reading.PROJECT && !includingFiles.isEmpty()
                         ? ProjectTranslator.readFiles(file, context(directory, environment))
                         : file);
+    }
+
+    InputTrace trace() {
+        return trace;
     }
 
     /** Returns the variables that each file was read with. */
@@ -148,8 +154,10 @@ final class Composition {
                 .check(interpolated, file.get().version());
         Context context = new Context(file.get().version(), reading, directory, environment, files, diagnostics);
         IgnoredExtensions.report(validated, context);
-        return Optional.of(
-                new NormalizedFile(path, file.get(), validated, FileNormalizer.normalize(validated, context), context));
+        var result =
+                new NormalizedFile(path, file.get(), validated, FileNormalizer.normalize(validated, context), context);
+        trace.addRead(result);
+        return Optional.of(result);
     }
 
     Interpolator interpolator(Environment environment) {

@@ -29,6 +29,9 @@ final class DotEnv {
     /** The file's text without values, which is safe to show in diagnostics. */
     private final StringBuilder redacted = new StringBuilder();
 
+    /** The variables that the current statement has read. */
+    private final List<String> references = new ArrayList<>();
+
     private int position;
     private int lineNumber = 1;
 
@@ -38,7 +41,7 @@ final class DotEnv {
     }
 
     /** A variable. The value may be secret, so {@code toString} returns only the name. */
-    record Line(String name, String value, int lineNumber) {
+    record Line(String name, String value, int lineNumber, List<String> references) {
         @Override
         public String toString() {
             return name;
@@ -96,6 +99,7 @@ final class DotEnv {
 
     private void statement() {
         int startLine = lineNumber;
+        references.clear();
         if (text.startsWith("export", position) && position + 6 < text.length() && isSpace(text.charAt(position + 6))) {
             position += 6;
             skipSpaces();
@@ -124,7 +128,7 @@ final class DotEnv {
 
     private void add(String name, String value, int startLine) {
         defined.put(name, value);
-        lines.add(new Line(name, value, startLine));
+        lines.add(new Line(name, value, startLine, List.copyOf(references)));
     }
 
     private Optional<String> value(int startLine) {
@@ -202,8 +206,10 @@ final class DotEnv {
     }
 
     private Optional<String> interpolate(String value, int startLine) {
-        Function<String, Optional<String>> variables =
-                name -> outer.apply(name).or(() -> Optional.ofNullable(defined.get(name)));
+        Function<String, Optional<String>> variables = name -> {
+            references.add(name);
+            return outer.apply(name).or(() -> Optional.ofNullable(defined.get(name)));
+        };
         return switch (DotEnvVariables.interpolate(value, variables)) {
             case Template.Interpolated(var replaced, var unset, var _) -> {
                 unset.forEach(use -> addProblem(

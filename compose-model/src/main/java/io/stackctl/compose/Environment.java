@@ -1,6 +1,7 @@
 package io.stackctl.compose;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,8 +19,15 @@ public record Environment(SortedMap<String, Variable> variables) {
      * A variable's value and where it was set.
      *
      * @param origin a description for the user, such as {@code the environment} or {@code .env:3}
+     * @param file the absolute path of the env file that set it
+     * @param references the variables from which that file composed the value
      */
-    public record Variable(String value, String origin) {
+    public record Variable(String value, String origin, Optional<String> file, List<String> references) {
+        /** Creates a variable that comes from no file. */
+        public Variable(String value, String origin) {
+            this(value, origin, Optional.empty(), List.of());
+        }
+
         @Override
         public String toString() {
             return "from " + origin;

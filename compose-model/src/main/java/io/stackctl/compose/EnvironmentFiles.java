@@ -5,6 +5,7 @@ import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.yaml.Source;
 import io.stackctl.yaml.Span;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,6 +25,7 @@ public final class EnvironmentFiles {
     private final Files files;
     private final Diagnostics.Collector diagnostics = new Diagnostics.Collector();
     private final SortedMap<String, Environment.Variable> variables = new TreeMap<>();
+    private final List<String> paths = new ArrayList<>();
 
     private EnvironmentFiles(Environment process, Files files) {
         this.process = process;
@@ -34,8 +36,9 @@ public final class EnvironmentFiles {
      * The result of reading the env files.
      *
      * @param environment the variables of the process and the files combined
+     * @param paths the absolute paths of the files that were read
      */
-    public record Read(Environment environment, Diagnostics diagnostics) {}
+    public record Read(Environment environment, Diagnostics diagnostics, List<String> paths) {}
 
     /**
      * Reads the files.
@@ -53,7 +56,8 @@ public final class EnvironmentFiles {
             }
         }
         reader.variables.putAll(process.variables());
-        return new Read(new Environment(reader.variables), reader.diagnostics.toDiagnostics());
+        return new Read(
+                new Environment(reader.variables), reader.diagnostics.toDiagnostics(), List.copyOf(reader.paths));
     }
 
     private void readDefault(List<String> composeFiles) {
@@ -63,8 +67,9 @@ public final class EnvironmentFiles {
                 .filter(name -> !name.equals(Files.STANDARD_INPUT))
                 .map(name -> PathNames.parent(PathNames.resolve(files.workingDirectory(), name)))
                 .orElse(files.workingDirectory());
-        if (files.read(PathNames.resolve(directory, DEFAULT_FILE_NAME)) instanceof Files.Content.Found found) {
-            Source source = add(DEFAULT_FILE_NAME, FIRST_ORDINAL, found);
+        String path = PathNames.resolve(directory, DEFAULT_FILE_NAME);
+        if (files.read(path) instanceof Files.Content.Found found) {
+            Source source = add(DEFAULT_FILE_NAME, path, FIRST_ORDINAL, found);
             if (!variables.isEmpty()) {
                 diagnostics.add(Diagnostic.at(
                                 source.start(),
@@ -76,9 +81,10 @@ public final class EnvironmentFiles {
     }
 
     private void readNamed(String name, int ordinal) {
-        switch (files.read(PathNames.resolve(files.workingDirectory(), name))) {
+        String path = PathNames.resolve(files.workingDirectory(), name);
+        switch (files.read(path)) {
             case Files.Content.Found found -> {
-                Source _ = add(name, ordinal, found);
+                Source _ = add(name, path, ordinal, found);
             }
             case Files.Content.Failed(var reason) ->
                 diagnostics.add(Diagnostic.withoutPosition(
@@ -86,7 +92,8 @@ public final class EnvironmentFiles {
         }
     }
 
-    private Source add(String name, int ordinal, Files.Content.Found content) {
+    private Source add(String name, String path, int ordinal, Files.Content.Found content) {
+        paths.add(path);
         DotEnv.Parsed parsed = DotEnv.parse(ordinal, name, content.bytes(), this::get);
         parsed.problems()
                 .forEach(problem -> diagnostics.add(
@@ -94,7 +101,9 @@ public final class EnvironmentFiles {
                                 .withLabel(problem.label())));
         parsed.lines()
                 .forEach(line -> variables.put(
-                        line.name(), new Environment.Variable(line.value(), name + ":" + line.lineNumber())));
+                        line.name(),
+                        new Environment.Variable(
+                                line.value(), name + ":" + line.lineNumber(), Optional.of(path), line.references())));
         return parsed.source();
     }
 

@@ -31,6 +31,9 @@ public final class Limits {
     /** The maximum number of retained revisions that a user can configure. */
     public static final int STACK_REVISIONS_MOST = 100;
 
+    /** The total length of the names that one revision records about the files and variables of its services. */
+    public static final int REVISION_INPUT_CHARACTERS = 64 * 1024;
+
     /**
      * How many request results are retained, and for how long. Clients retry within seconds, so even the busiest
      * cluster still has the result after a leader election.

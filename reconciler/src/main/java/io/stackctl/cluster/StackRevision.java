@@ -3,6 +3,7 @@ package io.stackctl.cluster;
 import io.stackctl.cluster.copy.StackRevisionCopy;
 import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.spec.Immutable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,8 @@ import java.util.SortedMap;
  * @param deadline for a project, when the latest deploy of this revision times out; empty if no client waits for the
  *     deploy
  * @param origin internal; constructors without it decode it from the message, as versions before log format 9 did
+ * @param inputs what was read to deploy each service, by short service name; a service has no entry if no client has
+ *     reported that
  */
 @SuppressWarnings("exports")
 public record StackRevision(
@@ -40,7 +43,8 @@ public record StackRevision(
         Optional<Rest> rest,
         String caller,
         Optional<Instant> deadline,
-        RevisionOrigin origin) {
+        RevisionOrigin origin,
+        SortedMap<String, List<DeployInput>> inputs) {
     /**
      * How the services are updated after the pre-deploy commands. {@code canary} is the canary size; empty to update
      * all tasks.
@@ -71,6 +75,7 @@ public record StackRevision(
         networks = List.copyOf(networks);
         secrets = List.copyOf(secrets);
         configs = List.copyOf(configs);
+        inputs = Immutable.sorted(inputs);
     }
 
     /** The spec that this revision names for the service. */
@@ -111,7 +116,8 @@ public record StackRevision(
                 rest,
                 caller,
                 deadline,
-                LegacyText.revisionOrigin(number, message, restores.isPresent()));
+                LegacyText.revisionOrigin(number, message, restores.isPresent()),
+                Immutable.emptyMap());
     }
 
     /** Creates a revision without a deadline. */
@@ -231,6 +237,10 @@ public record StackRevision(
         return StackRevisionCopy.of(this).services(others).build();
     }
 
+    public StackRevision withInputs(SortedMap<String, List<DeployInput>> others) {
+        return StackRevisionCopy.of(this).inputs(others).build();
+    }
+
     /** Sets or clears the part of the deploy that waits for pre-deploy commands. */
     public StackRevision withRest(Optional<Rest> other) {
         return StackRevisionCopy.of(this).rest(other).build();
@@ -240,18 +250,19 @@ public record StackRevision(
     public StackRevision restoring(
             StackRevision older, Instant when, String reason, SortedMap<String, SpecKey> restored) {
         return new StackRevision(
-                number + 1,
-                when,
-                author,
-                reason,
-                older.gitRevision,
-                Optional.of(older.number),
-                restored,
-                older.networks,
-                older.secrets,
-                older.configs,
-                Result.ROLLING,
-                Optional.empty());
+                        number + 1,
+                        when,
+                        author,
+                        reason,
+                        older.gitRevision,
+                        Optional.of(older.number),
+                        restored,
+                        older.networks,
+                        older.secrets,
+                        older.configs,
+                        Result.ROLLING,
+                        Optional.empty())
+                .withInputs(older.inputs);
     }
 
     /** @deprecated Use {@link #awaitsPreDeploy}. */

@@ -24,7 +24,12 @@ final class ChangeWarnings {
     static List<String> of(PlanDraft draft, ClusterState after, List<ServiceSpec> requested) {
         var warnings = new ArrayList<>(SharedNames.warnings(draft));
         warnings.addAll(ServiceWarnings.missingRestartPolicies(draft));
-        SettingLosses.of(draft).forEach(loss -> warnings.add(loss.message()));
+        // With reported inputs, an emptied value is either a hazard or an edit of the file.
+        boolean reportsInputs = !InputRecords.reported(draft).supplied().isEmpty();
+        SettingLosses.of(draft).stream()
+                .filter(loss -> !reportsInputs
+                        || !(loss instanceof SettingLoss.Variables || loss instanceof SettingLoss.MountedFile))
+                .forEach(loss -> warnings.add(loss.message()));
         warnings.addAll(ServiceWarnings.restoredSecrets(draft));
         warnings.addAll(StandbyWarnings.of(draft, after));
         warnings.addAll(StandbyRemovals.warnings(draft.state(), draft.changes));

@@ -20,6 +20,7 @@ import java.util.Optional;
  *     ones
  * @param timeout how long the tasks of a project have to become healthy; empty for each service's progress deadline
  * @param accepted the tokens of the hazards that the client accepts
+ * @param inputs the files and variables that the client read
  */
 public record DeployOptions(
         boolean prune,
@@ -30,7 +31,8 @@ public record DeployOptions(
         Optional<CanarySize> canary,
         boolean renewAnonymousVolumes,
         Optional<Duration> timeout,
-        List<String> accepted) {
+        List<String> accepted,
+        ReportedInputs inputs) {
     /**
      * In place of a plan's ID, accepts any plan without a {@link DataLoss} or a {@link SettingLoss}. A manager that does
      * not know this value refuses every plan as stale, so it never applies a loss either.
@@ -60,7 +62,8 @@ public record DeployOptions(
                 canary,
                 renewAnonymousVolumes,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                ReportedInputs.NONE);
     }
 
     /** Creates options that do not recreate anonymous volumes. */

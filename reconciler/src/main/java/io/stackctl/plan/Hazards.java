@@ -23,6 +23,7 @@ final class Hazards {
         hazards.addAll(SplitHazards.of(draft, after));
         hazards.addAll(OverlapHazards.of(draft));
         hazards.addAll(RepositoryTakeovers.hazards(draft));
+        hazards.addAll(InputHazards.of(draft));
         return hazards.stream().distinct().toList();
     }
 }

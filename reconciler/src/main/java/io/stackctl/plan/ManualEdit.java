@@ -122,6 +122,7 @@ final class ManualEdit {
                 Optional.empty(),
                 "",
                 Optional.empty(),
-                new RevisionOrigin.ManualChange());
+                new RevisionOrigin.ManualChange(),
+                unfinished.inputs());
     }
 }

@@ -255,7 +255,8 @@ final class RevisionPlanner {
                 Optional.empty(),
                 "",
                 Optional.empty(),
-                context.origin());
+                context.origin(),
+                InputRecords.afterRestore(draft, target));
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
         var warnings = new ArrayList<>(RollbackWarnings.of(draft, stack, target));
         if (!automatic) {

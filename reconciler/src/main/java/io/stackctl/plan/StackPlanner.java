@@ -103,7 +103,7 @@ public final class StackPlanner {
                     Drifts.of(draft),
                     new PlacementPreview(List.of(), List.of(), placement.volumes()),
                     warnings(draft, after),
-                    finish(draft, restarts(draft), applies),
+                    finish(draft, withoutNewRevision(draft, applies), applies),
                     List.of(),
                     List.of());
         }
@@ -197,19 +197,25 @@ public final class StackPlanner {
     }
 
     /**
-     * Returns the changes of a deploy that only restarts exited tasks. It creates no revision, so that repeated deploys
-     * do not push the last real change out of the history.
+     * Returns the changes of a deploy that at most restarts exited tasks and records its inputs. It creates no revision,
+     * so that repeated deploys do not push the last real change out of the history.
      */
-    private static List<Change> restarts(PlanDraft draft) {
-        if (draft.steps.stream().noneMatch(PlanStep::onlyRestarts)) {
-            return List.of();
-        }
+    private static List<Change> withoutNewRevision(PlanDraft draft, boolean applies) {
+        boolean restarts = draft.steps.stream().anyMatch(PlanStep::onlyRestarts);
         var changes = new ArrayList<Change>();
-        draft.changes.stream().filter(Change.PutService.class::isInstance).forEach(changes::add);
-        draft.revision()
-                .filter(current -> !current.deadline().equals(deadline(draft)))
-                .ifPresent(current -> changes.add(new Change.PutStack(
-                        Revisions.replaceCurrent(draft.stack().orElseThrow(), current.withDeadline(deadline(draft))))));
+        if (restarts) {
+            draft.changes.stream().filter(Change.PutService.class::isInstance).forEach(changes::add);
+        }
+        draft.revision().ifPresent(current -> {
+            StackRevision updated = restarts ? current.withDeadline(deadline(draft)) : current;
+            if (applies && !InputRecords.reported(draft).supplied().isEmpty()) {
+                updated = updated.withInputs(InputRecords.afterDeploy(draft));
+            }
+            if (!updated.equals(current)) {
+                changes.add(new Change.PutStack(
+                        Revisions.replaceCurrent(draft.stack().orElseThrow(), updated)));
+            }
+        });
         return changes;
     }
 
@@ -262,6 +268,7 @@ public final class StackPlanner {
                 deadline(draft),
                 deferred.isPresent()
                         ? draft.skipped().originOfWaitingRevision()
-                        : draft.skipped().origin());
+                        : draft.skipped().origin(),
+                InputRecords.afterDeploy(draft));
     }
 }

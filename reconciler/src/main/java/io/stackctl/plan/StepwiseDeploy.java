@@ -253,7 +253,8 @@ public final class StepwiseDeploy {
                 Optional.empty(),
                 "",
                 Optional.empty(),
-                new RevisionOrigin.DockerApi());
+                new RevisionOrigin.DockerApi(),
+                stack.current().map(StackRevision::inputs).orElseGet(TreeMap::new));
     }
 
     private SortedMap<String, SpecKey> specsToRecord(Call call, Set<ServiceId> services) {

@@ -518,7 +518,7 @@ class ProjectServicesTest {
         variables.put("TAG", "missing");
         run(4, UP);
         assertThat(run(1, "run -d tool").err()).contains("complete a deploy").doesNotContain("rollback");
-        variables.remove("TAG");
+        variables.put("TAG", "1");
         run(0, UP);
         run(0, "run -d tool");
     }

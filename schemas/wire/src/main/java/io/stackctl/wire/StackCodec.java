@@ -105,6 +105,7 @@ public final class StackCodec {
                 .setAuthor(revision.author())
                 .setMessage(revision.message())
                 .setCaller(revision.caller())
+                .addAllInputs(InputCodec.toMessages(revision.inputs()))
                 .setOrigin(originToMessage(revision.origin()))
                 .setResult(RESULT.toMessage(revision.result()));
         revision.gitRevision().ifPresent(message::setGitRevision);
@@ -145,7 +146,8 @@ public final class StackCodec {
                 Decoding.when(message.hasDeadline(), message.getDeadline(), Scalars::fromMessage),
                 message.hasOrigin()
                         ? origin(message.getOrigin())
-                        : LegacyText.revisionOrigin(message.getNumber(), message.getMessage(), message.hasRestores()));
+                        : LegacyText.revisionOrigin(message.getNumber(), message.getMessage(), message.hasRestores()),
+                InputCodec.read(message.getInputsList()));
     }
 
     public static RevisionOriginMessage originToMessage(RevisionOrigin origin) {

@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Trust;
+import io.stackctl.plan.ReportedInputs;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.wire.InputCodec;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.SpecCodec;
@@ -71,6 +73,9 @@ final class RequestMessages {
                     .map(limit -> Math.max(1, limit.toSeconds() - TIMEOUT_MARGIN_SECONDS))
                     .ifPresent(seconds ->
                             request.setTimeout(DurationMessage.newBuilder().setSeconds(seconds)));
+        }
+        if (!deploy.settings().inputs().equals(ReportedInputs.NONE)) {
+            request.setInputs(InputCodec.toMessage(deploy.settings().inputs()));
         }
         request.setProjectFiles(!StoredArchives.of(deploy.stack()).isEmpty());
         return request.build();

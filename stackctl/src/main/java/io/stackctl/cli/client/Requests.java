@@ -4,6 +4,7 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.plan.Consent;
+import io.stackctl.plan.ReportedInputs;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import java.time.Duration;
@@ -82,7 +83,8 @@ public final class Requests {
                     settings.strictImages(),
                     settings.skippedServices(),
                     settings.statedRollbackOrders(),
-                    settings.accepted()));
+                    settings.accepted(),
+                    settings.inputs()));
         }
 
         public Deploy withMessage(String other) {
@@ -144,6 +146,7 @@ public final class Requests {
      * @param skippedServices the full names of the services that the files define but the deploy leaves as they are
      * @param statedRollbackOrders the full names of the services whose files set a rollback order
      * @param accepted the tokens of the hazards that the user accepts
+     * @param inputs the files and variables that were read
      */
     public record DeploySettings(
             String plan,
@@ -156,7 +159,8 @@ public final class Requests {
             boolean strictImages,
             List<String> skippedServices,
             List<String> statedRollbackOrders,
-            List<String> accepted) {
+            List<String> accepted,
+            ReportedInputs inputs) {
         public DeploySettings(
                 String plan,
                 Optional<StackRevision.OnFailure> onFailure,
@@ -174,7 +178,8 @@ public final class Requests {
                     false,
                     List.of(),
                     List.of(),
-                    List.of());
+                    List.of(),
+                    ReportedInputs.NONE);
         }
 
         public DeploySettings renewingAnonymousVolumes(boolean renew) {
@@ -189,7 +194,8 @@ public final class Requests {
                     strictImages,
                     skippedServices,
                     statedRollbackOrders,
-                    accepted);
+                    accepted,
+                    inputs);
         }
 
         /** Whether the managers would refuse the request while its images are not built or uploaded yet. */
@@ -209,7 +215,8 @@ public final class Requests {
                     strict,
                     skippedServices,
                     statedRollbackOrders,
-                    accepted);
+                    accepted,
+                    inputs);
         }
 
         public DeploySettings withTimeout(Optional<Duration> limit) {
@@ -224,7 +231,24 @@ public final class Requests {
                     strictImages,
                     skippedServices,
                     statedRollbackOrders,
-                    accepted);
+                    accepted,
+                    inputs);
+        }
+
+        public DeploySettings withInputs(ReportedInputs read) {
+            return new DeploySettings(
+                    plan,
+                    onFailure,
+                    revisionsToKeep,
+                    canary,
+                    inheritsPorts,
+                    renewAnonymousVolumes,
+                    timeout,
+                    strictImages,
+                    skippedServices,
+                    statedRollbackOrders,
+                    accepted,
+                    read);
         }
 
         public DeploySettings skipping(List<String> services) {
@@ -239,7 +263,8 @@ public final class Requests {
                     strictImages,
                     List.copyOf(services),
                     statedRollbackOrders,
-                    accepted);
+                    accepted,
+                    inputs);
         }
 
         public DeploySettings withStatedRollbackOrders(List<String> services) {
@@ -254,7 +279,8 @@ public final class Requests {
                     strictImages,
                     skippedServices,
                     List.copyOf(services),
-                    accepted);
+                    accepted,
+                    inputs);
         }
 
         /** Adds to the accepted hazards. */
@@ -270,7 +296,8 @@ public final class Requests {
                     strictImages,
                     skippedServices,
                     statedRollbackOrders,
-                    Stream.concat(accepted.stream(), tokens.stream()).distinct().toList());
+                    Stream.concat(accepted.stream(), tokens.stream()).distinct().toList(),
+                    inputs);
         }
 
         public DeploySettings(

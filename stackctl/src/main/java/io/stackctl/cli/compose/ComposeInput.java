@@ -7,6 +7,7 @@ import io.stackctl.cli.framework.CommandException;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.EnvironmentFiles;
+import io.stackctl.compose.InputTrace;
 import io.stackctl.compose.ProjectFiles;
 import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
@@ -50,10 +51,13 @@ final class ComposeInput {
     private final Environment baseEnvironment;
 
     private final Diagnostics environmentDiagnostics;
+    private final List<String> envFilePaths;
+    private final boolean foundOverride;
     private final LocalFiles files;
     private final Reading reading;
     private final List<Diagnostic> notes = new ArrayList<>();
     private final List<String> bindNotes = new ArrayList<>();
+    private Optional<InputTrace> trace = Optional.empty();
 
     ComposeInput(CommandContext context, ComposeFileOption option, Reading reading) {
         this(context, option, reading, Optional.empty());
@@ -72,18 +76,21 @@ final class ComposeInput {
         if (project) {
             var found = ProjectEnvironment.find(option.files(), envFiles, shell, files);
             this.fileNames = found.fileNames();
+            this.foundOverride = found.hasFoundOverride();
             envResult = found.variables();
         } else {
             this.fileNames = option.files();
+            this.foundOverride = false;
             boolean readsEnvFiles = reading != Reading.DOCKER_STACK || !envFiles.isEmpty();
             envResult = readsEnvFiles
                     ? EnvironmentFiles.read(fileNames, envFiles, Environment.of(shell), files)
-                    : new EnvironmentFiles.Read(Environment.of(shell), Diagnostics.none());
+                    : new EnvironmentFiles.Read(Environment.of(shell), Diagnostics.none(), List.of());
         }
         this.environment = project && !fileNames.isEmpty()
                 ? withProjectName(envResult.environment(), stack)
                 : envResult.environment();
         this.baseEnvironment = envResult.environment();
+        this.envFilePaths = envResult.paths();
         // For a project, omit the diagnostic that .env was read. It is meant for users of docker stack, which does not
         // read that file.
         this.environmentDiagnostics = new Diagnostics(envResult.diagnostics().all().stream()
@@ -186,6 +193,16 @@ final class ComposeInput {
         return fileNames;
     }
 
+    /** Whether the last compose file is an override that nobody named. */
+    boolean hasFoundOverride() {
+        return foundOverride;
+    }
+
+    /** Returns the absolute paths of the env files that were read for interpolation. */
+    List<String> envFilePaths() {
+        return envFilePaths;
+    }
+
     /** In a project, COMPOSE_ENV_FILES is the default of {@code --env-file}. */
     private static List<String> envFiles(CommandContext context, ComposeFileOption option, Reading reading) {
         var listed = context.environment().getOrDefault("COMPOSE_ENV_FILES", "");
@@ -282,7 +299,21 @@ final class ComposeInput {
     /** Returns the merged files as a deployable model. */
     ComposeFile forDeploy() throws CommandException {
         var loaded = ComposeLoader.load(fileNames(), environment, files, reading);
+        trace = Optional.of(loaded.inputs());
         return requireValid(loaded.file(), environmentDiagnostics.and(loaded.diagnostics()));
+    }
+
+    /** After {@link #forDeploy}, returns what it read. */
+    InputTrace trace() {
+        return trace.orElseThrow();
+    }
+
+    /** Returns the stack that the first file alone defines; empty if that has errors. Prints nothing. */
+    Optional<StackSpec> convertMainFile(String stack) {
+        return ComposeLoader.load(fileNames.subList(0, 1), environment, files, reading)
+                .file()
+                .flatMap(file ->
+                        StackConverter.convert(stack, file, files, reading).stack());
     }
 
     /** Converts the model to a stack spec and the contents of its secrets and configs. */

@@ -42,7 +42,14 @@ public record PreparedDeploy(
         List<String> honoredKeys,
         SortedMap<String, SourceLocation> locations,
         ViolationLocator locator,
-        List<Bytes> secretValues) {
+        List<Bytes> secretValues,
+        InputReport inputs) {
+    /** Adds the files and variables that were read, so that the manager checks them against the last deploy's. */
+    public PreparedDeploy withInputs(ClusterClient client) throws ClusterException, InterruptedException {
+        return withRequest(
+                request.withSettings(request.settings().withInputs(inputs.complete(client, request.stack()))));
+    }
+
     public PreparedDeploy withRequest(Requests.Deploy other) {
         return with(other, unchanged);
     }
@@ -58,7 +65,8 @@ public record PreparedDeploy(
                 honoredKeys,
                 locations,
                 locator,
-                secretValues);
+                secretValues,
+                inputs);
     }
 
     /** Returns every note in the released wording, on which scripts may depend. */

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The compose files of a project and its variables, which Compose finds together because each can select the other. */
-record ProjectEnvironment(List<String> fileNames, EnvironmentFiles.Read variables) {
+record ProjectEnvironment(List<String> fileNames, EnvironmentFiles.Read variables, boolean hasFoundOverride) {
     private static final Set<String> TRUE = Set.of("1", "t", "true");
 
     /**
@@ -28,20 +29,26 @@ record ProjectEnvironment(List<String> fileNames, EnvironmentFiles.Read variable
                 && TRUE.contains(
                         shell.getOrDefault("COMPOSE_DISABLE_ENV_FILE", "").toLowerCase(Locale.ROOT));
         var first = disabled
-                ? new EnvironmentFiles.Read(Environment.of(process), Diagnostics.none())
+                ? new EnvironmentFiles.Read(Environment.of(process), Diagnostics.none(), List.of())
                 : EnvironmentFiles.read(composeFiles, envFiles, Environment.of(process), files);
         if (!composeFiles.isEmpty()) {
-            return new ProjectEnvironment(composeFiles, first);
+            return new ProjectEnvironment(composeFiles, first, false);
         }
         var found = ProjectFiles.find(first.environment(), files);
+        boolean hasFoundOverride = found.size() > 1
+                && first.environment().get("COMPOSE_FILE").orElse("").isEmpty();
         if (disabled || !envFiles.isEmpty() || found.isEmpty() || isInWorkingDirectory(found.getFirst(), files)) {
-            return new ProjectEnvironment(found, first);
+            return new ProjectEnvironment(found, first, hasFoundOverride);
         }
         var second = EnvironmentFiles.read(found, List.of(), first.environment(), files);
         return new ProjectEnvironment(
                 found,
                 new EnvironmentFiles.Read(
-                        second.environment(), first.diagnostics().and(second.diagnostics())));
+                        second.environment(),
+                        first.diagnostics().and(second.diagnostics()),
+                        Stream.concat(first.paths().stream(), second.paths().stream())
+                                .toList()),
+                hasFoundOverride);
     }
 
     private static boolean isInWorkingDirectory(String file, Files files) {

@@ -232,7 +232,8 @@ public final class StackInput {
                 honoredKeys,
                 locations,
                 locator,
-                secretValues);
+                secretValues,
+                new InputReport(context, files, converted.stack().orElseThrow()));
     }
 
     /** Older managers would take the labels for a change. */

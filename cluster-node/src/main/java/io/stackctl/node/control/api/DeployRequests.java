@@ -30,6 +30,7 @@ import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.wire.ArchiveCodec;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.InputCodec;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.StackCodec;
@@ -161,7 +162,8 @@ final class DeployRequests {
                         : Optional.of(new CanarySize(message.getCanary(), message.getCanaryPercent())),
                 message.getRenewAnonymousVolumes(),
                 timeout(message),
-                message.getAcceptList());
+                message.getAcceptList(),
+                InputCodec.fromMessage(message.getInputs()));
     }
 
     private static Optional<Duration> timeout(DeployRequest message) {

@@ -18,6 +18,7 @@ import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.Hazard;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.plan.ReportedInputs;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.StackPlanner;
 import io.stackctl.plan.StackRemoval;
@@ -141,7 +142,8 @@ public final class StackRequests {
                     options.canary(),
                     options.renewAnonymousVolumes(),
                     options.timeout(),
-                    options.accepted());
+                    options.accepted(),
+                    ReportedInputs.NONE);
             return defaultOrders.keepIfUnchanged(stack, state, trial -> preview(state, trial, unreviewed));
         }
 

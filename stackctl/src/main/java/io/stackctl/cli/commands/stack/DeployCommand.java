@@ -283,7 +283,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
 
     private DeployResult deployUnderLock(
             ClusterClient client, PreparedDeploy prepared, StackLock lock, ProgressPrinter printer) throws Exception {
-        var request = prepared.request();
+        var request = prepared.withInputs(client).request();
         prepared.checkSkippedServices(client);
         requireStandbySupport(client, request.stack());
         DeployBackups.warnOfMissingRepositories(context, client, request.stack());

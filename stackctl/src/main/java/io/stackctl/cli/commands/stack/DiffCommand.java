@@ -112,7 +112,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
         try (var client = context.connect()) {
             prepared.checkSkippedServices(client);
             var built = prepared.buildAndUpload(context, client, ProjectImages.Delivery.NONE, false);
-            var preview = client.plan(built.request());
+            var preview = client.plan(built.withInputs(client).request());
             var plan = preview.plan();
             var notes = Stream.of(
                             planFormat == PlanFormat.JSON ? built.jsonNotes() : built.textNotes(plan.steps()),

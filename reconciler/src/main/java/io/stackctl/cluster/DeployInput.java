@@ -1,0 +1,52 @@
+package io.stackctl.cluster;
+
+import java.util.List;
+
+/**
+ * A file or variable that a deploy read for a service. It holds only names, never a value or a digest of one.
+ *
+ * @param name a variable's name, or a file's path relative to the project; empty for a temporary file
+ * @param settings the settings of the service that it determines, such as {@code environment PASSWORD}
+ */
+public record DeployInput(Kind kind, String name, List<String> settings) {
+    /** How the deploy came to read it. */
+    public enum Kind {
+        /** The first compose file. */
+        MAIN_FILE,
+        /** A later compose file that the user named. */
+        OVERRIDE,
+        /** An override file that was found beside the main file. */
+        FOUND_OVERRIDE,
+        /** A file of variables for interpolation. */
+        ENV_FILE,
+        /** A service's {@code env_file} that need not exist. */
+        OPTIONAL_ENV_FILE,
+        /** A variable that a file refers to, or an entry of a service's {@code env_file}. */
+        VARIABLE,
+        /** A variable of the shell that fills an empty {@code environment} entry of a stack file. */
+        SHELL_VALUE;
+
+        public boolean isVariable() {
+            return this == VARIABLE || this == SHELL_VALUE;
+        }
+
+        public boolean isComposeFile() {
+            return this == MAIN_FILE || this == OVERRIDE || this == FOUND_OVERRIDE;
+        }
+    }
+
+    public DeployInput {
+        settings = List.copyOf(settings);
+    }
+
+    public boolean isTemporary() {
+        return name.isEmpty();
+    }
+
+    /** Whether both are the same variable or file. A temporary file has no identity. */
+    public boolean isSameAs(DeployInput other) {
+        return !isTemporary()
+                && name.equals(other.name)
+                && (kind == other.kind || (kind.isComposeFile() && other.kind.isComposeFile()));
+    }
+}

@@ -1,0 +1,417 @@
+package io.stackctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall;
+import io.grpc.MethodDescriptor;
+import io.stackctl.cluster.DeployInput;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.fixtures.Await;
+import io.stackctl.wire.proto.DeployRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Forgotten files and empty variables are refused, and correct edits are not. */
+@Tag("slow")
+class InputHazardsTest {
+    private static final int SEEDS = 4;
+    private static final String FAST =
+            "x-drain: 0s, deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}";
+    private static final String SHOP = """
+            services:
+              web:
+                image: app:${TAG:-0}
+                x-drain: 0s
+                extends: {file: common.yml, service: base}
+                env_file: [app.env, {path: local.env, required: false}]
+                environment:
+                  - BARE
+                  - URL=postgres://app:${PASSWORD}@db/app
+                  - LEVEL=${LEVEL:-info}
+                  - NEVER_SET=${NEVER_SET:-}
+                  - REGION=${REGION:-none}
+                  - DSN=${DSN:-}
+                  - MODE=development
+                  - SHADOWED=${SHADOWED:-}
+                secrets: [key]
+                deploy: {replicas: "${REPLICAS:-1}", update_config: {monitor: 1ms}}
+            secrets:
+              key: {environment: KEY}
+            """;
+    private static final String PRODUCTION = "services: {web: {environment: {MODE: production, SHADOWED: fixed}}}";
+    private static final Map<String, String> VARIABLES = Map.of(
+            "BARE", "hunter2",
+            "PASSWORD", "hunter2",
+            "KEY", "hunter2",
+            "INHERITED", "hunter2",
+            "IN_DSN", "hunter2",
+            "ACCOUNT", "1000",
+            "REPLICAS", "2",
+            "LEVEL", "info",
+            "SHADOWED", "unused");
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private DeployedShop shop;
+    private String mode = "";
+    private int tag;
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        shop = new DeployedShop(directory);
+    }
+
+    @AfterEach
+    void stop() {
+        shop.close();
+    }
+
+    /** Restores the correct inputs. Every release has a new tag, so that the service always changes. */
+    private void nextRelease() throws IOException {
+        shop.write("shop.yml", SHOP);
+        shop.write("common.yml", "services: {base: {user: '${ACCOUNT:-}'}}");
+        shop.write("production.yml", PRODUCTION);
+        shop.write("staging.yml", PRODUCTION.replace("production", "staging"));
+        shop.write("production.env", "REGION=eu\nDSN=mysql://app:${IN_DSN}@db\n");
+        shop.write("staging.env", "REGION=test\nDSN=sqlite\n");
+        shop.write("app.env", "INHERITED\nWRITTEN=hunter2\n");
+        shop.write("local.env", "LOCAL=yes\n");
+        shop.variables.putAll(VARIABLES);
+        shop.variables.put("TAG", String.valueOf(++tag % 99 + 1));
+    }
+
+    private String files(String override, String envFile) {
+        return mode + " -c @shop.yml" + (override.isEmpty() ? "" : " -c " + override)
+                + (envFile.isEmpty() ? "" : " --env-file " + envFile);
+    }
+
+    private String usual() {
+        return files("@production.yml", "@production.env");
+    }
+
+    @Test
+    void everySlipIsRefusedAndNoCorrectEditIs() throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var random = new Random(seed);
+            shop.name = "seed" + seed;
+            mode = seed % 2 == 0 ? "" : "--project";
+            var steps = new ArrayList<>(slips(random));
+            steps.addAll(correctEdits());
+            Collections.shuffle(steps, random);
+            for (Step step : steps) {
+                nextRelease();
+                shop.passes(usual());
+                nextRelease();
+                step.run();
+            }
+            assertThat(shop.stack().toString()).doesNotContain("hunter2");
+        }
+    }
+
+    private List<Step> slips(Random random) {
+        var slips = new ArrayList<Step>();
+        for (String name : List.of("BARE", "PASSWORD", "INHERITED", "IN_DSN", "ACCOUNT", "REPLICAS", "TAG")) {
+            slips.add(() -> {
+                shop.variables.compute(name, (_, _) -> random.nextBoolean() ? "" : null);
+                shop.refusesUntilAccepted(usual(), "empty:" + name);
+            });
+        }
+        if (!mode.isEmpty()) {
+            // A stack file with an empty secret is invalid.
+            slips.add(() -> {
+                shop.variables.put("KEY", "");
+                shop.refusesUntilAccepted(usual(), "empty:KEY");
+            });
+        }
+        slips.add(() -> {
+            shop.write("app.env", "INHERITED\nWRITTEN=\n");
+            shop.refusesUntilAccepted(usual(), "empty:WRITTEN");
+        });
+        slips.add(() -> {
+            Files.delete(directory.resolve("local.env"));
+            shop.refusesUntilAccepted(usual(), "input:local.env");
+        });
+        slips.add(() -> shop.refusesUntilAccepted(files("", "@production.env"), "input:production.yml"));
+        slips.add(() -> shop.refusesUntilAccepted(files("@production.yml", ""), "input:production.env"));
+        slips.add(() -> {
+            Files.delete(directory.resolve("production.yml"));
+            shop.refuses(files("", "@production.env"), "input:production.yml");
+        });
+        slips.add(() -> {
+            shop.refusesUntilAccepted(files("@staging.yml", "@production.env"), "input:production.yml");
+            nextRelease();
+            shop.refusesUntilAccepted(usual(), "input:staging.yml");
+        });
+        slips.add(() -> {
+            shop.refusesUntilAccepted(files("@production.yml", "@staging.env"), "input:production.env");
+            nextRelease();
+            shop.refusesUntilAccepted(usual(), "input:staging.env");
+        });
+        return slips;
+    }
+
+    private List<Step> correctEdits() {
+        return List.of(
+                () -> {
+                    // The default equals the value, and the override replaces the other variable.
+                    shop.variables.keySet().removeAll(List.of("LEVEL", "SHADOWED"));
+                    shop.passes(usual());
+                },
+                () -> {
+                    shop.write("shop.yml", SHOP.replace("${PASSWORD}", "").replace("- BARE", "- BARE="));
+                    shop.variables.keySet().removeAll(List.of("PASSWORD", "BARE"));
+                    shop.passes(usual());
+                },
+                () -> {
+                    shop.write("app.env", "INHERITED\n");
+                    shop.write("production.yml", "services: {web: {environment: {OTHER: one}}}");
+                    shop.variables.put("PASSWORD", "rotated");
+                    shop.passes(usual());
+                },
+                () -> {
+                    Files.delete(directory.resolve("production.yml"));
+                    Files.delete(directory.resolve("production.env"));
+                    Path override = shop.write("live.yml", PRODUCTION.replace("production", "live"));
+                    Path variables = shop.write("live.env", "REGION=us\nDSN=other\n");
+                    shop.passes(files("@live.yml", "@live.env"));
+                    Files.delete(override);
+                    Files.delete(variables);
+                },
+                () -> {
+                    shop.write(
+                            "shop.yml",
+                            SHOP.replace("development", "production").replace("${SHADOWED:-}", "fixed"));
+                    shop.passes(files("", "@production.env"));
+                },
+                () -> {
+                    shop.variables.putAll(Map.of("REGION", "us", "DSN", "other"));
+                    shop.passes(files("@production.yml", ""));
+                    shop.variables.keySet().removeAll(List.of("REGION", "DSN"));
+                },
+                () -> {
+                    for (String release : List.of("tmp.Ab3dEfGhIj", "tmp.Zy9xWvUtSr")) {
+                        shop.write(release, "services: {web: {environment: {RELEASE: " + release + "}}}");
+                        shop.passes(usual() + " -c @" + release);
+                    }
+                    shop.refuses(files("@tmp.Ab3dEfGhIj", "@production.env"), "input:production.yml");
+                    shop.refusesUntilAccepted(usual(), "input:temporary-override");
+                });
+    }
+
+    private void writeServices() throws IOException {
+        shop.write("web.yml", "services: {web: {image: 'app:${TAG:-1}', environment: [TOKEN], " + FAST + "}}");
+        shop.write("db.yml", "services: {db: {image: 'app:${TAG:-1}', " + FAST + "}}");
+        shop.write("production.yml", PRODUCTION);
+    }
+
+    @Test
+    void eachServiceKeepsItsOwnRecord() throws IOException {
+        writeServices();
+        shop.passes("-c @web.yml -c @production.yml -c @db.yml");
+        shop.variables.put("TAG", "2");
+        shop.passes("-c @db.yml");
+        shop.passes("-c @web.yml -c @db.yml --service db");
+        shop.refuses("-c @web.yml", "input:production.yml");
+        assertThat(shop.run("diff --resolve-image never -c @web.yml").out()).contains("input:production.yml");
+        shop.passes("-c @web.yml -c @production.yml");
+    }
+
+    @Test
+    void anUnchangedDeployAfterAnUpgradeRecordsItsInputs() throws Exception {
+        writeServices();
+        shop.variables.put("TOKEN", "hunter2");
+        shop.passes("-c @web.yml -c @production.yml");
+        shop.forgetInputs();
+
+        shop.variables.put("TOKEN", "");
+        assertThat(shop.refuses("-c @web.yml -c @production.yml", "empty:TOKEN").err())
+                .doesNotContain("hunter2");
+        shop.variables.put("TOKEN", "hunter2");
+        shop.passes("-c @web.yml -c @production.yml");
+
+        assertThat(shop.revision().number()).isEqualTo(1);
+        assertThat(shop.revision().inputs().get("web"))
+                .extracting(DeployInput::name)
+                .containsExactly("production.yml", "TOKEN");
+        shop.refuses("-c @web.yml", "input:production.yml");
+    }
+
+    @Test
+    void aClientThatReportsNoInputsIsNotRefusedAndErasesNoRecord() throws IOException {
+        writeServices();
+        shop.passes("-c @web.yml -c @production.yml");
+        var record = shop.revision().inputs();
+
+        String line = "deploy --detach --resolve-image never -c " + directory.resolve("web.yml") + " shop";
+        ProcessRun older = ProcessRun.over(shop.cluster.channel(new WithoutInputs()), line.split(" ", -1));
+
+        assertThat(older.code()).as("%s", older).isZero();
+        assertThat(shop.revision().number()).isEqualTo(2);
+        assertThat(shop.revision().inputs()).isEqualTo(record);
+    }
+
+    /** Sends a deploy as the CLI of 1.5.0 does. */
+    private static final class WithoutInputs implements ClientInterceptor {
+        @Override
+        public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+            return new ForwardingClientCall.SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                @Override
+                @SuppressWarnings("unchecked") // The copy has the type of the original.
+                public void sendMessage(Q message) {
+                    super.sendMessage(
+                            message instanceof DeployRequest deploy
+                                    ? (Q) deploy.toBuilder().clearInputs().build()
+                                    : message);
+                }
+            };
+        }
+    }
+
+    @Test
+    void aRecordThatIsTooLargeIsLeftOut() throws IOException {
+        writeServices();
+        var entries = new StringBuilder();
+        for (int index = 0; entries.length() <= Limits.REVISION_INPUT_CHARACTERS; index++) {
+            entries.append("N".repeat(200)).append(index).append("=1\n");
+        }
+        shop.write("large.env", entries.toString());
+        shop.write("db.yml", "services: {db: {image: 'app:1', env_file: [large.env], " + FAST + "}}");
+
+        shop.passes("-c @db.yml -c @web.yml");
+
+        assertThat(shop.revision().inputs()).containsOnlyKeys("web");
+    }
+
+    @Test
+    void aRollbackRestoresTheRecord() throws Exception {
+        writeServices();
+        shop.passes("-c @web.yml");
+        shop.awaitSettled();
+        shop.passes("-c @web.yml -c @production.yml");
+        shop.awaitSettled();
+
+        assertThat(shop.run("rollback").code()).isZero();
+        assertThat(shop.revision().inputs().get("web")).isEmpty();
+        assertThat(shop.run("rollback --to 2").code()).isZero();
+        shop.refuses("-c @web.yml", "input:production.yml");
+    }
+
+    @Test
+    void aRetryOfAFailedReleaseIsNotRefusedAgain() throws Exception {
+        writeServices();
+        shop.variables.put("TOKEN", "hunter2");
+        shop.passes("-c @web.yml -c @production.yml");
+        shop.awaitSettled();
+        shop.variables.put("TAG", "missing");
+        shop.passes("-c @web.yml --on-failure rollback --accept input:production.yml");
+        Await.until(
+                "the release is rolled back",
+                Duration.ofMinutes(1),
+                () -> shop.revision().origin() instanceof RevisionOrigin.AutomaticRollback);
+        shop.awaitSettled();
+
+        shop.variables.putAll(Map.of("TAG", "2", "TOKEN", ""));
+        shop.refuses("-c @web.yml", "empty:TOKEN");
+        shop.variables.put("TOKEN", "hunter2");
+        shop.passes("-c @web.yml");
+    }
+
+    @Test
+    void aDeployThatUndoesAFailedReleaseIsNotRefused() throws Exception {
+        writeServices();
+        shop.passes("-c @web.yml");
+        shop.awaitSettled();
+        shop.variables.put("TAG", "missing");
+        shop.passes("-c @web.yml --on-failure pause");
+        Await.until(
+                "the release has paused",
+                Duration.ofMinutes(1),
+                () -> shop.revision().result() != StackRevision.Result.ROLLING);
+
+        shop.variables.remove("TAG");
+        shop.passes("-c @web.yml");
+    }
+
+    /** Files are found in the working directory, which only a new process can choose. */
+    @Test
+    void anOverrideThatNobodyNamedIsRefusedOnlyIfItIsNew() throws Exception {
+        Path project = Files.createDirectory(directory.resolve("project"));
+        Path log = directory.resolve("log");
+        Process child = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        FoundOverrides.class.getName())
+                .directory(project.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            assertThat(child.waitFor(3, TimeUnit.MINUTES)).isTrue();
+            assertThat(child.exitValue()).as(Files.readString(log)).isZero();
+        } finally {
+            child.destroyForcibly();
+        }
+    }
+
+    /** The body of {@link #anOverrideThatNobodyNamedIsRefusedOnlyIfItIsNew}. */
+    static final class FoundOverrides {
+        private static final String FILE = "compose.override.yml";
+
+        private FoundOverrides() {}
+
+        public static void main(String[] arguments) throws Exception {
+            List<String> overrides = List.of(
+                    "services: {web: {environment: {MODE: development}}}",
+                    "services: {web: {image: 'app:5${TAG}', command: [debug]}}",
+                    "services: {debugger: {image: 'app:1', " + FAST + "}}");
+            try (var shop = new DeployedShop(Path.of("").toAbsolutePath())) {
+                shop.write("compose.yml", "services: {web: {image: 'app:${TAG}', " + FAST + "}}");
+                for (int index = 0; index < 2 * overrides.size(); index++) {
+                    shop.write(FILE, overrides.get(index / 2));
+                    shop.name = "pipeline" + index;
+                    release(shop, "--project -c compose.yml", index % 2 == 0);
+                    shop.refusesUntilAccepted("--project", "input:" + FILE);
+
+                    shop.name = "laptop" + index;
+                    release(shop, "--project", index % 2 == 0);
+                    shop.passes("--project");
+                }
+            }
+        }
+
+        private static void release(DeployedShop shop, String options, boolean recorded) throws InterruptedException {
+            shop.variables.put("TAG", "1");
+            shop.passes(options);
+            if (!recorded) {
+                shop.forgetInputs();
+            }
+            shop.variables.put("TAG", "2");
+        }
+    }
+}
