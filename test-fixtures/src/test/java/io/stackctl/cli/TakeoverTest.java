@@ -120,6 +120,15 @@ class TakeoverTest {
         assertThat(deploy(blog, service("db", "blog")).err()).contains(TOKEN);
     }
 
+    @Test
+    void aServiceWithoutARecordIsProtectedByItsOriginLabel() throws Exception {
+        String labeled = "services: {db: {image: 'app:1', deploy: {labels: {io.stackctl.client.origin: Shop/site}}}}";
+        good(deploy(cloneOf(), labeled));
+
+        assertThat(deploy(cloneOf(BLOG), service("db", "blog")).err()).contains("--accept takeover:shop");
+        good(deploy(cloneOf(SHOP), service("db", "shop")));
+    }
+
     private Stack stack() {
         return cluster.state().stacks().values().findFirst().orElseThrow();
     }
