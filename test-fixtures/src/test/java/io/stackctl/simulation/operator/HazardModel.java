@@ -192,7 +192,9 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
     private Optional<ServiceSpec> live(ServiceSpec spec) {
         return before.services()
                 .values()
-                .filter(service -> !service.removing() && service.name().equals(spec.name()))
+                .filter(service -> !service.removing()
+                        && !service.preDeploy()
+                        && service.name().equals(spec.name()))
                 .findFirst()
                 .map(before::spec);
     }
