@@ -142,12 +142,7 @@ public final class Stackctl implements Callable<Integer> {
     /** Runs the command, or prints its help if {@code --help} appears before or after its name. */
     private static int execute(CommandContext context, ParseResult parsed) {
         var path = parsed.asCommandLineList();
-        for (var level = parsed; level != null; level = level.subcommand()) {
-            for (var option : level.matchedOptions()) {
-                option.typedValues()
-                        .forEach(value -> context.globals().onOption(List.of(option.names()), String.valueOf(value)));
-            }
-        }
+        reportOptions(context, parsed);
         if (path.stream().noneMatch(CommandLine::isUsageHelpRequested)) {
             var last = path.getLast();
             try {
@@ -171,6 +166,16 @@ public final class Stackctl implements Callable<Integer> {
             refused.addAll(command.hazards());
         }
         return report(context, failure);
+    }
+
+    /** Passes the matched options to the global options, as {@link FastParser} does. */
+    static void reportOptions(CommandContext context, ParseResult parsed) {
+        for (var level = parsed; level != null; level = level.subcommand()) {
+            for (var option : level.matchedOptions()) {
+                option.typedValues()
+                        .forEach(value -> context.globals().onOption(List.of(option.names()), String.valueOf(value)));
+            }
+        }
     }
 
     /** Prints the failure and returns the exit code. */

@@ -42,6 +42,7 @@ class FastParserTest {
 
         var parsed = CommandContext.ofProcess();
         var result = Stackctl.createParser(parsed, words).parseArgs(words);
+        Stackctl.reportOptions(parsed, result);
         while (result.hasSubcommand()) {
             result = result.subcommand();
         }
