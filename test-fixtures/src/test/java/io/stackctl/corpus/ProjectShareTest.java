@@ -2,15 +2,9 @@ package io.stackctl.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.compose.ComposeLoader;
-import io.stackctl.compose.EnvironmentFiles;
-import io.stackctl.compose.Reading;
-import io.stackctl.compose.model.ComposeFile;
-import io.stackctl.convert.StackConverter;
-import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.plan.Contents;
@@ -21,12 +15,10 @@ import io.stackctl.plan.Refusal;
 import io.stackctl.plan.StackPlanner;
 import io.stackctl.spec.StackSpec;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -66,7 +58,7 @@ class ProjectShareTest {
                 counted++;
                 var directory =
                         Files.createDirectories(root.resolve(entry.getKey()).resolve("p1/p2/p3"));
-                refusal(entry.getValue(), source, directory)
+                refusal(entry.getValue(), directory)
                         .ifPresent(reason -> refused.computeIfAbsent(reason, _ -> new ArrayList<>())
                                 .add(entry.getKey()));
             }
@@ -95,45 +87,11 @@ class ProjectShareTest {
         return builder.start().waitFor() == 0;
     }
 
-    private Optional<String> refusal(CorpusCase one, Path source, Path directory) throws IOException {
-        var files = new Stubbed(source, directory);
-        var environment = EnvironmentFiles.read(one.names(), List.of(), one.environment(), files)
-                .environment();
-        var loaded = ComposeLoader.load(one.names(), environment, files, Reading.PROJECT);
-        if (loaded.file().isEmpty()) {
-            return first(loaded.diagnostics());
-        }
-        var converted = StackConverter.convert("stk", loaded.file().get(), files, Reading.PROJECT);
-        if (converted.stack().isEmpty()) {
-            return first(converted.diagnostics());
-        }
-        stubBinds(loaded.file().get(), directory);
-        var binds = ProjectBinds.resolve(loaded.file().get(), converted.stack().get(), directory);
-        return binds.stack().isEmpty()
-                ? first(binds.diagnostics())
-                : planned(binds.stack().get());
-    }
-
-    /** A read-only source, or one that is named like a file, would be in the project's repository. */
-    private void stubBinds(ComposeFile file, Path directory) throws IOException {
-        var mounts = file.services().values().stream()
-                .flatMap(service -> service.mounts().stream())
-                .filter(mount ->
-                        mount.type().value().equals("bind") && mount.source().isPresent())
-                .sorted(Comparator.comparingInt(
-                        mount -> -mount.source().orElseThrow().value().length()))
-                .toList();
-        for (var mount : mounts) {
-            var path = Path.of(mount.source().orElseThrow().value()).normalize();
-            if (path.startsWith(directory.resolve("../../..").normalize()) && !Files.exists(path)) {
-                boolean named = path.getFileName().toString().matches(".*\\.(?!d$)\\w+|\\w+file");
-                if (named || mount.readOnly()) {
-                    var stub = named ? path : path.resolve("stub");
-                    Files.createDirectories(stub.getParent());
-                    Files.writeString(stub, "stub\n");
-                }
-            }
-        }
+    private static Optional<String> refusal(CorpusCase one, Path directory) throws IOException {
+        return switch (CorpusStack.asProject(one, directory)) {
+            case CorpusStack.Read read -> planned(read.spec());
+            case CorpusStack.Unreadable(var errors) -> first(errors);
+        };
     }
 
     /** External objects and node labels are the cluster's business, as they are the host's with Compose. */
@@ -155,31 +113,8 @@ class ProjectShareTest {
                 : Optional.empty();
     }
 
-    private static Optional<String> first(Diagnostics diagnostics) {
-        var error = diagnostics.errors().getFirst();
+    private static Optional<String> first(List<Diagnostic> errors) {
+        var error = errors.getFirst();
         return Optional.of(error.code().slug() + " (" + error.message().replaceAll("`[^`]*`", "X") + ")");
-    }
-
-    /** The files of a case, shown in another directory. A missing file has one comment line. */
-    private record Stubbed(Path source, Path directory) implements io.stackctl.compose.Files {
-        @Override
-        public String workingDirectory() {
-            return directory.toString();
-        }
-
-        @Override
-        public Content read(String path) {
-            var file = source.resolve(directory.relativize(Path.of(path))).normalize();
-            try {
-                if (file.startsWith(source.normalize()) && Files.isRegularFile(file)) {
-                    return new Content.Found(Files.readAllBytes(file));
-                }
-            } catch (IOException failure) {
-                return new Content.Failed(failure.toString());
-            }
-            return Path.of(path).equals(directory)
-                    ? new Content.Failed("is a directory")
-                    : new Content.Found("# stub\n".getBytes(StandardCharsets.UTF_8));
-        }
     }
 }
