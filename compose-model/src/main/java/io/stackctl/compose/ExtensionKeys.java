@@ -109,6 +109,9 @@ final class ExtensionKeys {
                         .filter(key -> key.startsWith(PREFIX))
                         .forEach(key -> places.computeIfAbsent(key, _ -> new ArrayList<>())
                                 .add(Objects.requireNonNull(PLACE_NAMES.get(place), place))));
+        VersionedSchema.bundled().path("properties").propertyNames().stream()
+                .filter(key -> key.startsWith(PREFIX))
+                .forEach(key -> places.put(key, List.of("a file's top level")));
         return places;
     }
 }
