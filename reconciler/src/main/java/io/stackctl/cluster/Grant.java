@@ -61,7 +61,7 @@ public record Grant(Role role, List<String> stacks, List<String> allowances) {
      * Matches a glob pattern. Each literal part between wildcards is matched at its first occurrence, so no pattern
      * causes backtracking.
      */
-    private static boolean matches(String pattern, String name) {
+    public static boolean matches(String pattern, String name) {
         var parts = pattern.split("\\*", -1);
         if (parts.length == 1) {
             return pattern.equals(name);

@@ -18,7 +18,9 @@ public record Hazard(Kind kind, String subject, String harm, List<String> remedi
         EMPTY,
         DETACH,
         SPLIT,
+        DOWNTIME,
         TAKEOVER,
+        EXPOSE,
         OVERLAP;
 
         public String text() {

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StoredImage;
+import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
@@ -44,7 +45,7 @@ public final class ImageCatalog {
                 .findFirst();
     }
 
-    /** Pins a service to the stored image that it names. Returns empty if its image is not a stored image. */
+    /** Pins a service to the stored image that it names. Returns empty if its image is not a stored image, or if its pull policy asks for the registry. */
     public static Optional<ServiceSpec> resolve(ClusterState state, String stack, ServiceSpec service) {
         var wanted = service.container().image();
         if (wanted.startsWith(StoredReference.PREFIX)) {
@@ -54,7 +55,7 @@ public final class ImageCatalog {
                     .map(image -> pinned(service, wanted, image.platforms()))
                     .orElse(service));
         }
-        if (state.images().isEmpty()) {
+        if (state.images().isEmpty() || service.container().pull() == PullPolicy.ALWAYS) {
             return Optional.empty();
         }
         var name = StoredReference.normalize(wanted);

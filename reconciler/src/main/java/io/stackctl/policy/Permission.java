@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * One thing that the {@code deploy} role may use only if an admin allows it. Its text is the argument of {@code --allow}.
  *
- * @param value compared exactly; empty only for {@link Kind#PRIVILEGED}
+ * @param value compared exactly, unless its kind says otherwise; empty only for {@link Kind#PRIVILEGED}
  */
 public record Permission(Kind kind, String value) {
     /** The suffix of the value for a read-only bind mount. */
@@ -40,7 +40,9 @@ public record Permission(Kind kind, String value) {
         SERVICE("the outside service"),
         LABEL("the reserved label"),
         PREFIX("the outside name prefix"),
-        SUBPATH("the volume subpath");
+        SUBPATH("the volume subpath"),
+        /** Its value is a stack pattern. */
+        DELETE_VOLUMES("the deletion of the volumes of the stacks");
 
         private final String description;
 

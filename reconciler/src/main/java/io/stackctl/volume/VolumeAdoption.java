@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.AnonymousVolumes;
@@ -30,8 +31,9 @@ import java.util.TreeSet;
  * @param changes the volume location records, to be committed with the services
  * @param notes messages that explain which copy was chosen where a volume exists on several nodes
  * @param refusals error messages for the volumes that need a decision by the user
+ * @param unsearched error messages for the volumes that were not found, while a node that counts as working has not responded. Such a node soon responds or is marked down
  */
-public record VolumeAdoption(List<Change> changes, List<String> notes, List<String> refusals) {
+public record VolumeAdoption(List<Change> changes, List<String> notes, List<String> refusals, List<String> unsearched) {
     /** The state of a volume as a node's engine reports it. */
     public enum EngineVolumeState {
         EMPTY,
@@ -66,6 +68,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         changes = List.copyOf(changes);
         notes = List.copyOf(notes);
         refusals = List.copyOf(refusals);
+        unsearched = List.copyOf(unsearched);
     }
 
     /**
@@ -78,7 +81,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
     public static VolumeAdoption of(ClusterState state, List<ServiceSpec> services, NodeVolumeReports reports) {
         var choices = new Choices(state, reports);
         uses(state, services).forEach(choices::decide);
-        return new VolumeAdoption(choices.changes, choices.notes, choices.refusals);
+        return new VolumeAdoption(choices.changes, choices.notes, choices.refusals, choices.unsearched);
     }
 
     private static SortedMap<String, List<VolumeUse>> uses(ClusterState state, List<ServiceSpec> services) {
@@ -122,6 +125,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         private final List<Change> changes = new ArrayList<>();
         private final List<String> notes = new ArrayList<>();
         private final List<String> refusals = new ArrayList<>();
+        private final List<String> unsearched = new ArrayList<>();
 
         Choices(ClusterState state, NodeVolumeReports reports) {
             this.state = state;
@@ -243,6 +247,11 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                     "may have its data on " + VolumeReasons.names(state, unresponsive) + ", which did not respond";
             if (uses.stream().noneMatch(VolumeUse::external)) {
                 notes.add("volume " + name + " starts empty; if it is not new, it " + unknown);
+                if (!exists && unresponsive.stream().anyMatch(this::countsAsWorking)) {
+                    unsearched.add("volume " + name + " was not found, but " + unknown
+                            + "; run the command again once the node responds or is down, or start with an empty volume: run `docker volume create "
+                            + name + "` on another node");
+                }
             } else if (exists) {
                 notes.add("external volume " + name + " is empty, but " + unknown);
             } else {
@@ -250,6 +259,13 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                         + "; bring the node back, or start with an empty volume: run `docker volume create " + name
                         + "` on another node, and run the command again");
             }
+        }
+
+        private boolean countsAsWorking(NodeId id) {
+            return state.nodes()
+                    .get(id)
+                    .filter(node -> node.status().state() != Node.State.DOWN && !node.has(NodeCondition.Kind.ENGINE))
+                    .isPresent();
         }
 
         private void adopt(LocalVolume volume, SortedSet<NodeId> nodes) {

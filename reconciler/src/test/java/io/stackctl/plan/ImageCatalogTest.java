@@ -8,10 +8,12 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.cluster.VisibleState;
 import io.stackctl.schedule.ImageVariants;
+import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.copy.ContainerSpecCopy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +73,22 @@ class ImageCatalogTest {
     private Optional<String> resolved(String stack) {
         return ImageCatalog.resolve(deploys.state(), stack, service("web"))
                 .map(spec -> spec.container().image());
+    }
+
+    @Test
+    void aServiceThatAlwaysPullsIgnoresATagButKeepsABuiltImage() {
+        var pushed = push("demo", 1, true);
+        var web = service("web");
+        var always = web.withContainer(ContainerSpecCopy.of(web.container())
+                .pull(ContainerSpec.PullPolicy.ALWAYS)
+                .build());
+
+        assertThat(ImageCatalog.resolve(deploys.state(), "demo", always)).isEmpty();
+        assertThat(ImageCatalog.resolve(
+                        deploys.state(),
+                        "demo",
+                        always.withContainer(always.container().withImage(pushed.reference()))))
+                .isPresent();
     }
 
     @Test

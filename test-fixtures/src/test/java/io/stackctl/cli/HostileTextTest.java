@@ -138,8 +138,8 @@ class HostileTextTest {
                 "config ls --format {{.Labels}}",
                 "config -c FILE",
                 "convert -c FILE demo",
-                "diff --resolve-image never -c FILE demo",
-                "diff --resolve-image never -o json -c FILE demo",
+                "diff --show-values --resolve-image never -c FILE demo",
+                "diff --show-values --resolve-image never -o json -c FILE demo",
                 "diff --resolve-image never -o markdown --show-values -c FILE demo"
             })
     void noOutputHasAControlCharacterOrARunnerCommand(String line) {

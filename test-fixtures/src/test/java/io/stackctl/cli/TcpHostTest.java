@@ -173,7 +173,7 @@ class TcpHostTest {
 
     private void createContext() {
         var created = good("context create prod --host tcp://127.0.0.1:" + port.port()
-                + " --certificate-from unix:///manager.sock --valid 5d");
+                + " --role admin --certificate-from unix:///manager.sock --valid 5d");
         assertThat(created.err()).startsWith("client certificate tester@prod (").contains(") is valid until ");
     }
 
@@ -228,8 +228,8 @@ class TcpHostTest {
 
     @Test
     void theVariableMayContainTheCertificateItself() throws Exception {
-        var pem =
-                good("--host unix:///manager.sock swarm client create ci -o -").out();
+        var pem = good("--host unix:///manager.sock swarm client create ci --role admin -o -")
+                .out();
         var host = "tcp://127.0.0.1:" + port.port();
         var bytes = pem.getBytes(StandardCharsets.UTF_8);
         for (var value : List.of(
@@ -256,7 +256,7 @@ class TcpHostTest {
     @Test
     void aPipelineNamesAHostAndAFile() throws Exception {
         var file = directory.resolve("ci.pem");
-        assertThat(good("--host unix:///manager.sock swarm client create ci -o " + file)
+        assertThat(good("--host unix:///manager.sock swarm client create ci --role admin -o " + file)
                         .out())
                 .isEqualTo(file + "\n");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -275,13 +275,14 @@ class TcpHostTest {
         assertThat(run("--host " + host + " node ls").err())
                 .startsWith(host + " requires a client certificate: specify its file with --certificate or"
                         + " $STACKCTL_CERTIFICATE");
-        assertThat(run("--host unix:///manager.sock swarm client create ci -o " + file)
+        assertThat(run("--host unix:///manager.sock swarm client create ci --role admin -o " + file)
                         .err())
                 .contains("already exists");
-        assertThat(run("--host unix:///manager.sock swarm client create a/b -o " + directory.resolve("x"))
+        assertThat(run("--host unix:///manager.sock swarm client create a/b --role admin -o " + directory.resolve("x"))
                         .err())
                 .startsWith("client name \"a/b\" is invalid");
-        assertThat(run("--host unix:///manager.sock swarm client create c --valid 999d -o " + directory.resolve("x"))
+        assertThat(run("--host unix:///manager.sock swarm client create c --role admin --valid 999d -o "
+                                + directory.resolve("x"))
                         .err())
                 .startsWith("the lifetime of a client certificate must be between 5 minutes and 366 days");
         assertThat(directory.resolve("x")).doesNotExist();
@@ -340,7 +341,7 @@ class TcpHostTest {
     @CsvSource({"29, WARNING: the client certificate , expires at", "31, the client certificate , expired at"})
     void theRemedyForAnExpiryKeepsTheGrant(int age, String start, String verb) throws Exception {
         var adminFile = directory.resolve("admin.pem");
-        good("-H unix:///manager.sock swarm client create admin -o " + adminFile);
+        good("-H unix:///manager.sock swarm client create admin --role admin -o " + adminFile);
         var admin = "--host tcp://127.0.0.1:" + port.port() + " --certificate " + adminFile + " ";
         var issued = good(admin + "swarm client create ci --role deploy --stack shop --stack blog"
                 + " --allow network=proxy -o -");
@@ -369,10 +370,10 @@ class TcpHostTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', --role deploy --stack shop, 29, create ci --role deploy --stack shop --valid 30d",
+        "--role admin, --role deploy --stack shop, 29, create ci --role deploy --stack shop --valid 30d",
         "--role deploy --stack shop*, --role view --stack blog, 29, create ci --role view --stack blog --valid 30d",
         "--role deploy --stack shop, --role admin, 29, context update prod --renew",
-        "'', --role deploy --stack shop, 31, create ci --role deploy --stack PATTERN"
+        "--role admin, --role deploy --stack shop, 31, create ci --role deploy --stack PATTERN"
     })
     void theRemedyForAnExpiryFollowsAChangedRole(String issuedWith, String changedTo, int age, String remedy)
             throws Exception {

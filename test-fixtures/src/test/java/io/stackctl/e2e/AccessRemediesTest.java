@@ -56,12 +56,12 @@ class AccessRemediesTest {
     private void replaceCertificate(String problem) {
         String refusal = client.refused("node ls");
         assertThat(refusal).contains(problem);
-        manager.follow(refusal, "swarm client create", name, "-o " + nextCertificate());
+        manager.follow(refusal, "swarm client create", name, "--role admin -o " + nextCertificate());
         client.good("node ls");
     }
 
     private String createContext() {
-        return "context create prod --host tcp://" + manager.daemon.address() + " --certificate-from "
+        return "context create prod --host tcp://" + manager.daemon.address() + " --role admin --certificate-from "
                 + manager.daemon.host();
     }
 
@@ -80,6 +80,106 @@ class AccessRemediesTest {
         manager.refused("--context prod node ls");
         manager.follow(rotated, "context update", "NAME -> prod", "ssh://root@MANAGER -> " + manager.daemon.host());
         manager.good("--context prod node ls");
+    }
+
+    @Test
+    void aRenewedCertificateKeepsItsGrantAndANewOneNeedsARole() {
+        String create = "swarm client create " + name;
+        assertThat(manager.refused(create + " -o " + nextCertificate())).contains("specify --role");
+        assertThat(manager.refused(create + " --docker-certs " + client.path("docker")))
+                .contains("specify --role");
+        assertThat(client.refused("context create " + name + " --host tcp://" + manager.daemon.address()
+                        + " --certificate-from " + manager.daemon.host()))
+                .contains("specify --role");
+        assertThat(manager.good("swarm client ls")).doesNotContain(name);
+
+        manager.good(create + " --role deploy --stack shop --allow network=proxy -o " + nextCertificate());
+        String renewed = nextCertificate();
+        assertThat(manager.good(create + " -o " + renewed)).contains("with role deploy for stacks shop");
+        assertThat(client.refused("swarm join-token manager")).contains("needs role admin");
+        assertThat(manager.good("swarm client ls -o json").split("network=proxy", -1))
+                .hasSize(3);
+        assertThat(manager.refused(create + " --docker-certs " + client.path("docker")))
+                .contains("needs the admin role");
+
+        client.good("context create limited --host tcp://" + manager.daemon.address() + " --certificate " + renewed);
+        assertThat(client.good("context update limited --certificate-from " + manager.daemon.host()))
+                .contains("with role deploy for stacks shop");
+
+        manager.good(create + " --role view -o " + nextCertificate());
+        assertThat(manager.refused(create + " -o " + nextCertificate())).contains("different permissions");
+    }
+
+    @Test
+    void aRuleThatMakesEveryBranchAnAdminIsAHazard() {
+        String add = "swarm trust add wide --provider github --repository-id 42 --issuer http://127.0.0.1:1 --role ";
+        for (String wide :
+                List.of("admin", "admin --ref refs/*", "admin --ref refs/heads/*", "admin --environment prod")) {
+            assertThat(manager.refused(add + wide)).contains("--accept expose:trust/wide");
+        }
+        for (String intended : List.of(
+                "admin --accept expose:trust/wide",
+                "admin --ref refs/heads/main",
+                "admin --ref refs/tags/*",
+                "deploy --stack pr-*")) {
+            manager.good(add + intended);
+            manager.good("swarm trust rm wide");
+        }
+    }
+
+    @Test
+    void theDeployRoleDeletesOnlyTheVolumesThatAnAdminHasAllowed(@TempDir Path root) throws Exception {
+        try (var host = new RemedyHost(root, "a")) {
+            host.init();
+            for (String stack : List.of("pr-7", "shop", "pr-other")) {
+                host.volumes.write(stack + "_data", "rows");
+                host.good(host.deployment(
+                        stack, "services: {db: {<<: *app, volumes: [data:/data]}}\nvolumes: {data: {}}"));
+            }
+            host.good(host.deployment("pr-8", "services: {web: {<<: *app}}"));
+            client.environment.put("STACKCTL_HOST", "tcp://" + host.daemon.address());
+            String grant = " --role deploy --stack shop --stack pr-7 --stack pr-8";
+            host.good("swarm client create ci" + grant + " -o " + nextCertificate());
+
+            assertThat(client.refused("rm --volumes --yes pr-7"))
+                    .contains("--allow delete-volumes=pr-7", "Nothing was removed");
+            assertThat(host.dataOf("pr-7_db")).isEqualTo("rows");
+            client.good("rm --volumes --yes pr-8");
+            host.good("rm pr-other");
+
+            host.good("swarm client create ci" + grant + " --allow delete-volumes=pr-* -o " + nextCertificate());
+            assertThat(client.refused("rm --volumes --yes pr-7 shop")).contains("--allow delete-volumes=shop");
+            assertThat(host.dataOf("pr-7_db")).isEqualTo("rows");
+            client.good("rm shop");
+            assertThat(client.refused("volume rm --yes shop_data")).contains("Permission denied");
+            client.refused("volume rm --yes pr-other_data");
+            client.good("rm --volumes --yes pr-7");
+            assertThat(host.good("volume ls"))
+                    .contains("shop_data", "pr-other_data")
+                    .doesNotContain("pr-7_data");
+        }
+    }
+
+    @Test
+    void plansAndHistoryHideFreeTextWithoutAPerson() throws IOException {
+        String file = "services: {web: {<<: *app, environment: {MAILER_API: value-%1$s, DB_PASSWORD: masked-%1$s}}}";
+        manager.good(manager.deployment("mail", file.formatted("first")));
+        manager.good(manager.deployment("mail", file.formatted("second")));
+        manager.good("service update --env-add MAILER_API=value-drifted mail_web");
+        String diff = manager.deployment("mail", file.formatted("third")).replaceFirst("deploy", "diff");
+
+        for (String command : List.of(
+                diff,
+                diff + " -o json",
+                diff + " -o markdown",
+                "history --changes mail",
+                "history --changes -o json mail")) {
+            assertThat(manager.good(command)).contains("MAILER_API").doesNotContain("value-", "masked-");
+            assertThat(manager.good(command + " --show-values"))
+                    .contains("value-second")
+                    .doesNotContain("masked-");
+        }
+        assertThat(manager.good("rollback mail") + manager.good("status mail")).doesNotContain("value-", "masked-");
     }
 
     @Test
@@ -154,7 +254,10 @@ class AccessRemediesTest {
                     "swarm trust rm",
                     "n0");
             full.unblock(full.fill("context create n# --host " + full.daemon.host()), "context rm", "n0");
-            full.unblock(full.fill("swarm client create n# -o " + full.path("n#.pem")), "swarm client rm", "n0");
+            full.unblock(
+                    full.fill("swarm client create n# --role admin -o " + full.path("n#.pem")),
+                    "swarm client rm",
+                    "n0");
         }
     }
 }

@@ -115,7 +115,8 @@ class ClusterDisturbanceTest {
         cluster.awaitWhole();
         Member silent = ofLeader ? cluster.leader() : source;
         Path progress = directory.resolve("move");
-        Process move = target.follow(progress, "volume", "move", name + "_data", target.name());
+        Process move = target.follow(
+                progress, "volume", "move", name + "_data", target.name(), "--accept", "downtime:" + name + "_data");
         awaitText(progress, "Copying");
         faults.dropPackets(silent, 10);
         assertThat(move.waitFor()).as(Files.readString(progress)).isZero();

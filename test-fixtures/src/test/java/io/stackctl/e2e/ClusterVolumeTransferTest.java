@@ -144,7 +144,9 @@ class ClusterVolumeTransferTest {
 
         var volume = data(target, "faults_data").resolveSibling(".").normalize();
         target.host().run("mount -t tmpfs -o size=2m full %1$s; mkdir %1$s/_data".formatted(volume));
-        refused(requested.run("volume", "move", "faults_data", target.name()), "No space left on device");
+        refused(
+                requested.run("volume", "move", "--accept", "downtime:faults_data", "faults_data", target.name()),
+                "No space left on device");
         target.host().run("umount " + volume);
         assertInUseOn(source, "faults");
 
@@ -182,7 +184,8 @@ class ClusterVolumeTransferTest {
         target.host().run("rm -rf " + partial);
         Files.createFile(hold);
         var output = requested.host().directory().resolve("move.log");
-        var client = requested.follow(output, "volume", "move", "faults_data", target.name());
+        var client = requested.follow(
+                output, "volume", "move", "--accept", "downtime:faults_data", "faults_data", target.name());
         Await.until(
                 "the target has a part of the data",
                 LabCluster.LIMIT,

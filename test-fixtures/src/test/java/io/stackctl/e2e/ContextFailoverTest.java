@@ -130,7 +130,8 @@ class ContextFailoverTest {
     @Test
     void aManagerWhosePortDropsPacketsIsSkipped() {
         Assumptions.assumeTrue(System.getenv("STACKCTL_TEST_ISOLATED") != null, "requires a network namespace");
-        hosts.good("context create direct --host tcp://" + a.address() + " --certificate-from " + a.host());
+        hosts.good(
+                "context create direct --host tcp://" + a.address() + " --role admin --certificate-from " + a.host());
         hosts.good("--context direct ls");
         assertThat(hosts.good("context inspect --pretty direct").out())
                 .contains("tcp://127.0.0.12:", "tcp://127.0.0.13:");

@@ -36,7 +36,11 @@ class LiveMoveTest {
             assertThat(b.dataOf("live_db")).isEqualTo("rows");
 
             b.volumes.ensure("archive_data", Map.of(), Map.of("size", "1g"));
-            assertThat(a.good("volume move archive_data b"))
+            assertThat(a.refused("volume move archive_data b"))
+                    .contains("no service was stopped", "driver options", "--accept downtime:archive_data")
+                    .doesNotContain("Stopping");
+            assertThat(a.dataOf("archive_db")).isEqualTo("rows");
+            assertThat(a.good("volume move archive_data b --accept downtime:archive_data"))
                     .contains("stopped for the whole copy")
                     .doesNotContain("through the leader");
             assertThat(b.dataOf("archive_db")).isEqualTo("rows");
@@ -100,7 +104,8 @@ class LiveMoveTest {
             b.volumes.write("s_data", "newer");
             a.good("volume rm --node a s_data");
             a.volumes.ensure("s_data", Map.of(), Map.of("size", "1g"));
-            assertThat(a.good("volume move s_data a")).contains("stopped for the whole copy", "driver options");
+            assertThat(a.good("volume move s_data a --accept downtime:s_data"))
+                    .contains("stopped for the whole copy", "driver options");
             assertThat(a.dataOf("s_db")).isEqualTo("newer");
         }
     }

@@ -41,6 +41,8 @@ class LongRefusalTest {
                     "prod",
                     "--host",
                     "tcp://" + manager.address(),
+                    "--role",
+                    "admin",
                     "--certificate-from",
                     manager.host());
             assertThat(created.code()).as(created.all()).isZero();

@@ -283,7 +283,7 @@ class MembershipTest {
             var file = root.resolve("ci.pem").toString();
             var host = "tcp://" + manager.address();
             var before = manager.good("swarm", "ca");
-            tool("context", "create", "prod", "--host", host, "--certificate-from", manager.host());
+            tool("context", "create", "prod", "--host", host, "--role", "admin", "--certificate-from", manager.host());
 
             var rotated = tool("--context", "prod", "swarm", "ca", "--rotate");
             assertThat(rotated.out().strip())
@@ -292,7 +292,7 @@ class MembershipTest {
             assertThat(tool("--context", "prod", "node", "ls", "-q").out().strip())
                     .isEqualTo(manager.id());
 
-            manager.good("swarm", "client", "create", "ci", "-o", file);
+            manager.good("swarm", "client", "create", "ci", "--role", "admin", "-o", file);
             var byFile = tool("--host", host, "--certificate", file, "swarm", "ca", "--rotate");
             assertThat(byFile.out().strip()).isEqualTo(manager.good("swarm", "ca"));
             assertThat(byFile.err()).contains("the client certificate that this command used is no longer valid");
@@ -314,6 +314,8 @@ class MembershipTest {
                     "prod",
                     "--host",
                     "tcp://" + manager.address(),
+                    "--role",
+                    "admin",
                     "--certificate-from",
                     manager.host());
             var connections = new AtomicInteger();

@@ -31,7 +31,7 @@ class RemoteDockerCliTest {
     void start() {
         daemon = LocalDaemon.withPort(directory, "m", port);
         daemon.init();
-        daemon.good("swarm", "client", "create", "laptop", "--docker-certs", certificates());
+        daemon.good("swarm", "client", "create", "laptop", "--role", "admin", "--docker-certs", certificates());
         Await.until("the port is open", LocalDaemon.LIMIT, this::isOpen);
     }
 
@@ -120,7 +120,8 @@ class RemoteDockerCliTest {
                 "ls");
         assertThat(withoutOne.code()).as(withoutOne.text()).isNotZero();
         assertThat(withoutOne.text()).contains("certificate");
-        var again = daemon.query("swarm", "client", "create", "other", "--docker-certs", certificates());
+        var again =
+                daemon.query("swarm", "client", "create", "other", "--role", "admin", "--docker-certs", certificates());
         assertThat(again.err()).endsWith("ca.pem already exists: choose another directory\n");
         assertThat(daemon.good("swarm", "client", "ls", "--format", "{{.Name}}"))
                 .isEqualTo("laptop");

@@ -256,6 +256,8 @@ class RolesTest {
                 "client",
                 "create",
                 "laptop",
+                "--role",
+                "admin",
                 "--docker-certs",
                 directory.resolve("certificates").toString());
         Await.until(

@@ -109,7 +109,7 @@ public final class SampleProject implements AutoCloseable {
                                 .filter(LabCluster.NodeLine::ready)
                                 .count()
                         == NODES);
-        manager().good("swarm", "client", "create", "laptop", "-o", certificate.toString());
+        manager().good("swarm", "client", "create", "laptop", "--role", "admin", "-o", certificate.toString());
     }
 
     /** Copies the sample to the client, without the data of an earlier {@code docker compose up}. */

@@ -296,7 +296,7 @@ final class SoakOperator {
 
     private void move(String volume, String node, String option) {
         BooleanSupplier moved = () -> cluster.location(volume).stream().anyMatch(node::equals);
-        cluster.runUnless(moved, "volume", "move", option, volume, node);
+        cluster.runUnless(moved, "volume", "move", option, volume, node, "--accept", "downtime:" + volume);
         assertThat(cluster.location(volume)).as("the node of %s", volume).contains(node);
     }
 

@@ -497,7 +497,7 @@ class StackRemediesTest {
     @Test
     void aDoctorThatCannotConnectIsRunOnTheHost() {
         String certificate = host.path("doctor.pem");
-        host.good("swarm client create doctor -o " + certificate);
+        host.good("swarm client create doctor --role admin -o " + certificate);
         String finding = host.refused(
                 "--host tcp://127.0.0.1:" + FreePorts.next() + " --certificate " + certificate + " doctor");
         assertThat(host.consult(finding, "doctor")).contains("version 28");

@@ -53,7 +53,7 @@ class StandbyUpgradeTest {
             awaitCopies(store, "AAAAAAAA");
 
             // From here on, the upgraded node sends to the old one.
-            manager.good("volume", "move", "s_data", target.name());
+            manager.good("volume", "move", "s_data", target.name(), "--accept", "downtime:s_data");
             assertThat(volume(target).resolve("table")).hasContent("AAAAAAAA");
             awaitCopies(store(cluster, source), "AAAAAAAA");
             target.host().run("cd " + volume(target) + "; truncate -s 1 table; truncate -s 8 table");

@@ -149,7 +149,7 @@ class TrustTest {
             join(first, worker, "worker");
             awaitReady(first, 3);
             var file = root.resolve("ci.pem").toString();
-            good(first.query("swarm", "client", "create", "ci", "-o", file));
+            good(first.query("swarm", "client", "create", "ci", "--role", "admin", "-o", file));
             var compose = first.write(
                     "docker-compose.yml", "services:\n  web:\n    image: demo:1\n    deploy: {replicas: 0}\n");
             for (var manager : new Installation[] {first, second}) {

@@ -130,13 +130,14 @@ final class Admission {
         if (known.isPresent()) {
             newClients.recordKnown(operator.id(), issuedAt, now);
         }
-        var client = known.orElseThrow(() -> newClients.mayBeUnreplicated(operator.id(), issuedAt, now)
-                ? refused(Status.UNAVAILABLE, "this manager does not know the client certificate yet; try again")
-                : refused(
-                        Status.PERMISSION_DENIED,
-                        "Permission denied: client certificate " + operator.id()
-                                + " was revoked; an operator can create a new certificate with: stackctl swarm client create"
-                                + " (without --role and --stack, it is an admin certificate)"));
+        var client = known.orElseThrow(
+                () -> newClients.mayBeUnreplicated(operator.id(), issuedAt, now)
+                        ? refused(
+                                Status.UNAVAILABLE, "this manager does not know the client certificate yet; try again")
+                        : refused(
+                                Status.PERMISSION_DENIED,
+                                "Permission denied: client certificate " + operator.id()
+                                        + " was revoked; an operator can create a new certificate with: stackctl swarm client create"));
         if (!now.isBefore(client.expires())) {
             throw refused(
                     Status.UNAUTHENTICATED,

@@ -81,7 +81,9 @@ public enum Feature {
     /** A manager accepts temporary secrets, configs and uploads for a one-off service, and removes them afterward. */
     RUN_CONTENTS(13),
     /** The manager refuses a change with a hazard that was not accepted. */
-    HAZARDS(14);
+    HAZARDS(14),
+    /** Older managers let only an admin delete a volume. */
+    DELETE_VOLUMES_PERMISSION(14);
 
     private final int format;
 

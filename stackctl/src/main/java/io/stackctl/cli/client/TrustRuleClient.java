@@ -28,9 +28,10 @@ public final class TrustRuleClient {
     }
 
     /** Adds the rule, and returns the digest of the cluster's root certificate. */
-    public String add(TrustRule rule) throws ClusterException, InterruptedException {
-        var request =
-                AddTrustRuleRequest.newBuilder().setRequestId(UUID.randomUUID().toString());
+    public String add(TrustRule rule, List<String> accepted) throws ClusterException, InterruptedException {
+        var request = AddTrustRuleRequest.newBuilder()
+                .addAllAccept(accepted)
+                .setRequestId(UUID.randomUUID().toString());
         if (rule.restrictsTrigger()) {
             request.setRuleWithEventOrWorkflow(FederationCodec.toMessage(rule));
         } else {

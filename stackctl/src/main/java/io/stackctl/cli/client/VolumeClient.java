@@ -249,13 +249,21 @@ public final class VolumeClient {
     }
 
     /** Moves a volume to another node. {@code useExisting} switches to the data that the target node already has. */
-    public void move(String name, String from, String to, boolean useExisting, WriteOptions options, Progress progress)
+    public void move(
+            String name,
+            String from,
+            String to,
+            boolean useExisting,
+            WriteOptions options,
+            List<String> accepted,
+            Progress progress)
             throws ClusterException, InterruptedException {
         var request = MoveVolumeRequest.newBuilder()
                 .setName(name)
                 .setFrom(from)
                 .setTo(to)
                 .setUseExisting(useExisting)
+                .addAllAccept(accepted)
                 .setReplace(options.replace())
                 .setDetach(options.detach());
         Instant started = clock.instant();

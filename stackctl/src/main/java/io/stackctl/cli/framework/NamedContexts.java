@@ -246,6 +246,12 @@ public final class NamedContexts {
         }
     }
 
+    /** Whether {@link #use} has selected a context that has another name. */
+    public boolean selectsOtherThan(String name) throws CommandException {
+        String current = current();
+        return !current.equals(DEFAULT) && !current.equals(name) && exists(current);
+    }
+
     public void use(String name) throws CommandException {
         find(name);
         write(directory.resolve(CURRENT_FILE), name + "\n");

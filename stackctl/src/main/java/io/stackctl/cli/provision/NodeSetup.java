@@ -71,7 +71,9 @@ public record NodeSetup(
             contexts.checkAvailable(name);
         }
         var plan = planCluster(name, addresses, resumed && restore.isEmpty());
-        if (!approval.approve(context, describeCluster(name, plan, restore.isPresent()))) {
+        // After a drill, or with another cluster selected, the next deploy must still go where it went before.
+        boolean selects = restore.isEmpty() && !contexts.selectsOtherThan(name);
+        if (!approval.approve(context, describeCluster(name, plan, restore.isPresent(), selects))) {
             return false;
         }
         if (!resumed) {
@@ -99,7 +101,7 @@ public record NodeSetup(
             }
             throw resumableError(failure);
         }
-        if (restore.isEmpty()) {
+        if (selects) {
             contexts.use(name);
         }
         return true;
@@ -129,11 +131,11 @@ public record NodeSetup(
                 .plan(Node.Role.MANAGER, new ReplaceOptions(), "and add hosts to it with stackctl node add");
     }
 
-    private static List<String> describeCluster(String name, SetupPlan plan, boolean isRestore) {
+    private static List<String> describeCluster(String name, SetupPlan plan, boolean isRestore, boolean selects) {
         var lines = new ArrayList<>(plan.describe());
-        // After a drill, the next deploy must still go to production.
+        String selection = selects ? " and become the current context." : ". The current context does not change.";
         lines.add("The context " + name + " will connect to these managers"
-                + (isRestore ? ", which will run the restored cluster." : " and become the current context."));
+                + (isRestore ? ", which will run the restored cluster." : selection));
         int managers = plan.targets().size();
         if (managers % 2 == 0) {
             lines.add("WARNING: " + managers + " managers tolerate no more failures than " + (managers - 1)

@@ -51,7 +51,7 @@ public final class TransferProgress implements VolumeClient.Progress, AutoClosea
 
     /** Adds the hint if the operation has begun, and the cluster has not confirmed its result. */
     public ClusterException withHint(ClusterException failure, String hint) {
-        if (!started || committed) {
+        if (!started || committed || !failure.hazards().isEmpty()) {
             return failure;
         }
         return new ClusterException(failure.reason(), failure.getMessage() + "\n" + hint, failure.details());

@@ -11,6 +11,7 @@ import io.stackctl.wire.proto.VolumeProgress;
 import io.stackctl.wire.proto.VolumesGrpc;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +46,7 @@ class VolumeClientTest {
             var options = new VolumeClient.WriteOptions(false, false);
             try {
                 new VolumeClient(channel, now::get)
-                        .move("data", "a", "b", false, options, new TransferSteps(_ -> {}, _ -> {}));
+                        .move("data", "a", "b", false, options, List.of(), new TransferSteps(_ -> {}, _ -> {}));
             } finally {
                 channel.shutdownNow();
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cli.Samples;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.NamedContexts;
 import io.stackctl.cluster.Node;
 import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.spec.PortSpec;
@@ -268,6 +269,21 @@ class NodeSetupTest {
                     "a",
                     (_, node) -> node.with(Map.of("stackctl.public-address", "production.example.com"), Instant.EPOCH));
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, prod", "true, staging"})
+    void aNewClusterIsSelectedOnlyIfNoOtherIs(boolean selected, String current) throws Exception {
+        var contexts = hosts.context.contexts();
+        contexts.create(
+                new NamedContexts.NamedContext(
+                        "staging", "", SshSessions.parse(List.of("z")).getFirst()),
+                Optional.empty());
+        if (selected) {
+            contexts.use("staging");
+        }
+        create("a");
+        assertThat(contexts.current()).isEqualTo(current);
     }
 
     @Test

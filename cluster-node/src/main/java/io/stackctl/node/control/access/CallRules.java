@@ -54,7 +54,8 @@ final class CallRules {
      * that a client sends, so a client cannot hide a call.
      */
     static boolean isAudited(CallRule<?> rule) {
-        return rule.minRole() == Grant.Role.ADMIN && !rule.method().equals(ControlGrpc.getDiagnoseMethod());
+        return rule.method().equals(VolumesGrpc.getRemoveVolumeMethod())
+                || (rule.minRole() == Grant.Role.ADMIN && !rule.method().equals(ControlGrpc.getDiagnoseMethod()));
     }
 
     private static List<CallRule<?>> reads() {
@@ -244,7 +245,8 @@ final class CallRules {
                 admin(WebhooksGrpc.getTestWebhookMethod()),
                 admin(NodeProbesGrpc.getProbeNodesMethod()),
                 admin(NodeProbesGrpc.getProbeHostsMethod()),
-                admin(VolumesGrpc.getRemoveVolumeMethod()),
+                // Only the nodes know the stack of some volumes, so the handler checks the caller's permission.
+                deploy(VolumesGrpc.getRemoveVolumeMethod(), (_, _) -> Stream.empty()),
                 admin(VolumesGrpc.getForgetVolumeMethod()),
                 admin(VolumesGrpc.getExportVolumeMethod()),
                 admin(VolumesGrpc.getImportVolumeMethod()),

@@ -9,8 +9,8 @@ import java.util.Set;
 
 /** Queries the nodes for the facts about volumes that a plan needs and the cluster state does not have. */
 public interface VolumeSurvey {
-    /** Finds the existing volumes that the services mount and whose location is not recorded yet. */
-    DiscoveredVolumes find(List<ServiceSpec> services);
+    /** Finds the existing volumes that the services mount and whose location is not recorded yet. Refuses the services if a volume may be on a node that neither responds nor is down. */
+    DiscoveredVolumes find(List<ServiceSpec> services) throws StatusException, InterruptedException;
 
     /** Refuses a stack's services if they begin to mount an external volume that no node has. */
     void requireExternalVolumes(List<ServiceSpec> services) throws StatusException;

@@ -11,6 +11,10 @@ import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.request.ClientCertificateRequests;
+import io.stackctl.node.control.request.HazardGate;
+import io.stackctl.plan.Consent;
+import io.stackctl.plan.TrustRuleHazards;
+import io.stackctl.policy.VolumeDeletion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +25,7 @@ import java.util.stream.Stream;
 final class FederationRequests {
     private FederationRequests() {}
 
-    record AddRule(RequestId id, TrustRule rule) implements Request<Boolean> {
+    record AddRule(RequestId id, TrustRule rule, Consent consent) implements Request<Boolean> {
         @Override
         public String reason() {
             return "add trust rule " + rule.name();
@@ -43,6 +47,10 @@ final class FederationRequests {
                         RequestError.Kind.CONFLICT,
                         "--event and --workflow need a newer version on every manager; upgrade all managers first");
             }
+            var unsupported = VolumeDeletion.unsupported(rule.grant(), state);
+            if (unsupported.isPresent()) {
+                return refused(RequestError.Kind.CONFLICT, unsupported.get());
+            }
             var trust = state.trust().get();
             var rules = trust.federation().rules();
             if (rules.stream().anyMatch(other -> other.name().equals(rule.name()))) {
@@ -57,8 +65,9 @@ final class FederationRequests {
                         "the limit of " + OidcLimits.MAX_RULES
                                 + " trust rules has been reached; remove some with: stackctl swarm trust rm");
             }
-            return put(trust.with(
+            var added = put(trust.with(
                     new Federation(append(rules, rule), trust.federation().exchangesAt(context.now()))));
+            return new HazardGate(state, context, consent).pass(added, TrustRuleHazards.of(rule), "");
         }
 
         @Override
@@ -184,7 +193,7 @@ final class FederationRequests {
         return Stream.concat(list.stream(), Stream.of(last)).toList();
     }
 
-    private static Request.Planned<Boolean> put(Trust trust) {
+    private static Request.Planned.Accepted<Boolean> put(Trust trust) {
         return new Request.Planned.Accepted<>(List.of(new Change.PutTrust(trust)), _ -> true);
     }
 

@@ -8,6 +8,7 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.JoinToken;
+import io.stackctl.plan.Consent;
 import io.stackctl.policy.Permission;
 import io.stackctl.wire.FederationCodec;
 import io.stackctl.wire.proto.AddTrustRuleReply;
@@ -39,7 +40,8 @@ public final class TrustRuleService extends TrustRulesGrpc.TrustRulesImplBase {
             if (problem.isPresent()) {
                 throw Status.INVALID_ARGUMENT.withDescription(problem.get()).asException();
             }
-            Replies.await(loop.submit(new FederationRequests.AddRule(new RequestId(request.getRequestId()), rule)));
+            Replies.await(loop.submit(new FederationRequests.AddRule(
+                    new RequestId(request.getRequestId()), rule, new Consent(request.getAcceptList(), ""))));
             return AddTrustRuleReply.newBuilder()
                     .setRootDigest(JoinToken.digestInHex(
                             Certificates.trust(publisher.state()).root()))

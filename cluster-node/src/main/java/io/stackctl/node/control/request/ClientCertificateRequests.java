@@ -13,6 +13,7 @@ import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.limits.ClientLimits;
 import io.stackctl.node.trust.JoinToken;
 import io.stackctl.policy.Permission;
+import io.stackctl.policy.VolumeDeletion;
 import io.stackctl.problem.ClientValidity;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,7 @@ public final class ClientCertificateRequests {
         }
         return grant.problem()
                 .or(() -> Permission.problem(grant.allowances()))
+                .or(() -> VolumeDeletion.unsupported(grant, state))
                 .map(problem -> RequestError.of(RequestError.Kind.INVALID, problem));
     }
 

@@ -19,6 +19,7 @@ import io.stackctl.volume.VolumeMount;
 import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.VolumeQuery;
+import io.stackctl.wire.retry.Deadline;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -37,7 +38,23 @@ public final class VolumeDiscovery implements VolumeSurvey {
     }
 
     @Override
-    public DiscoveredVolumes find(List<ServiceSpec> services) {
+    public DiscoveredVolumes find(List<ServiceSpec> services) throws StatusException, InterruptedException {
+        var deadline = Deadline.after(VolumeLimits.DISCOVERY_WAIT);
+        while (true) {
+            var found = search(services);
+            var unsearched = VolumeAdoption.of(publisher.state(), found.services(), found.survey())
+                    .unsearched();
+            if (unsearched.isEmpty()) {
+                return found;
+            }
+            if (deadline.hasExpired()) {
+                throw Refusals.refused(String.join("\n", unsearched));
+            }
+            Thread.sleep(VolumeLimits.DISCOVERY_PAUSE);
+        }
+    }
+
+    private DiscoveredVolumes search(List<ServiceSpec> services) {
         var state = publisher.state();
         var permitted = VolumeAdoption.volumesWithoutLocation(state, services).isEmpty()
                 ? List.<ServiceSpec>of()

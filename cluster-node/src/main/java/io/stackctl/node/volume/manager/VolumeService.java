@@ -87,6 +87,9 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase implements 
         Replies.respond(observer, () -> {
             var name = Refusals.requireValidName(request.getName());
             var node = new NodeId(request.getNodeId());
+            if (!Principal.current().grant().isAdmin() && !new DeletionAccess(publisher, nodes).require(name)) {
+                return VolumeChangedReply.getDefaultInstance();
+            }
             var reason = "remove volume " + name;
             // Run the in-use check on the control loop, so that a deposed leader deletes nothing.
             var _ = new ChangeVolumes(

@@ -279,6 +279,7 @@ record VolumeTransfer(
                     .mapToLong(EngineVolumeMessage::getSize)
                     .sum();
             Optional<AffectedServices> moved = moveLive(
+                    request,
                     move,
                     size,
                     inUse,
@@ -307,7 +308,8 @@ record VolumeTransfer(
     }
 
     /** Returns empty, before any task is stopped, if the nodes cannot sync the volumes. */
-    private Optional<AffectedServices> moveLive(LiveMove move, long size, boolean inUse, SyncInstall.Builder install)
+    private Optional<AffectedServices> moveLive(
+            MoveVolumeRequest request, LiveMove move, long size, boolean inUse, SyncInstall.Builder install)
             throws StatusException, InterruptedException {
         try (var _ = reservations.reserve(move.volumes(), client)) {
             if (move.hasStandbyElsewhere()) {
@@ -319,6 +321,9 @@ record VolumeTransfer(
             } catch (SyncImpossible impossible) {
                 if (inUse && impossible.isTargetFull()) {
                     throw Refusals.refused(Refusals.reason(impossible) + ". No service was stopped");
+                }
+                if (inUse) {
+                    MoveDowntime.requireAccepted(publisher.state(), request, move.to(), Refusals.reason(impossible));
                 }
                 client.warn("the services are stopped for the whole copy: " + Refusals.reason(impossible));
                 return Optional.empty();

@@ -227,7 +227,7 @@ final class CallExamples {
                 empty(WebhooksGrpc.getTestWebhookMethod(), ADMIN),
                 empty(NodeProbesGrpc.getProbeNodesMethod(), ADMIN),
                 empty(NodeProbesGrpc.getProbeHostsMethod(), ADMIN),
-                empty(VolumesGrpc.getRemoveVolumeMethod(), ADMIN),
+                empty(VolumesGrpc.getRemoveVolumeMethod(), DEPLOY),
                 empty(VolumesGrpc.getForgetVolumeMethod(), ADMIN),
                 empty(VolumesGrpc.getExportVolumeMethod(), ADMIN),
                 empty(VolumesGrpc.getImportVolumeMethod(), ADMIN),

@@ -14,6 +14,7 @@ import io.stackctl.cluster.TrustRule;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.trust.JoinToken;
+import io.stackctl.plan.Consent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +58,8 @@ class FederationRequestsTest {
 
     private void upgradeAndAddRule() {
         state = state.with(new Change.PutSettings(state.settings().withFormat(Grant.FORMAT)));
-        assertThat(query(new FederationRequests.AddRule(ID, RULE))).isEmpty();
+        assertThat(query(new FederationRequests.AddRule(ID, RULE, Consent.NONE)))
+                .isEmpty();
     }
 
     private FederationRequests.Exchange exchange(String token) {
@@ -70,9 +72,11 @@ class FederationRequestsTest {
 
     @Test
     void aRuleWaitsForAllManagersToBeUpgraded() {
-        assertThat(query(new FederationRequests.AddRule(ID, RULE))).contains("upgrade all managers");
+        assertThat(query(new FederationRequests.AddRule(ID, RULE, Consent.NONE)))
+                .contains("upgrade all managers");
         upgradeAndAddRule();
-        assertThat(query(new FederationRequests.AddRule(ID, RULE))).contains("already exists");
+        assertThat(query(new FederationRequests.AddRule(ID, RULE, Consent.NONE)))
+                .contains("already exists");
     }
 
     @Test
@@ -118,9 +122,11 @@ class FederationRequestsTest {
                 List.of("push"),
                 Optional.empty());
         upgradeAndAddRule();
-        assertThat(query(new FederationRequests.AddRule(ID, rule))).contains("upgrade all managers");
+        assertThat(query(new FederationRequests.AddRule(ID, rule, Consent.NONE)))
+                .contains("upgrade all managers");
 
         state = state.with(new Change.PutSettings(state.settings().withFormat(TrustRule.TRIGGER_FORMAT)));
-        assertThat(query(new FederationRequests.AddRule(ID, rule))).isEmpty();
+        assertThat(query(new FederationRequests.AddRule(ID, rule, Consent.NONE)))
+                .isEmpty();
     }
 }

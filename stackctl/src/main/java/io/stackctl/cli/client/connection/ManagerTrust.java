@@ -62,7 +62,7 @@ public final class ManagerTrust extends X509ExtendedTrustManager {
                             + " is not trusted: its certificate is invalid or does not chain to the root certificate in the "
                             + "client certificate file. If the swarm's root certificate was rotated, create a new client "
                             + "certificate with: stackctl swarm client create (" + untrusted.getMessage()
-                            + "). Without --role and --stack, it is an admin certificate");
+                            + ")");
         }
         if (!organization.equals(cluster)) {
             throw wrongCluster();

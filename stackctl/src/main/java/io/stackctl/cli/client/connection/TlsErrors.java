@@ -30,7 +30,7 @@ public final class TlsErrors {
                         "the manager rejected the client certificate: either it has expired according to the "
                                 + "manager's clock, or the swarm's root certificate was rotated after it was issued. Create a "
                                 + "new certificate with: stackctl swarm client create (" + cause.getMessage()
-                                + "). Without --role and --stack, it is an admin certificate"));
+                                + ")"));
             }
         }
         return unimplemented(status);

@@ -9,12 +9,14 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.FileErrors;
 import io.stackctl.cli.framework.GlobalOptions;
+import io.stackctl.cli.framework.GrantOptions;
 import io.stackctl.cli.framework.ValidityOption;
 import io.stackctl.cluster.Trust;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,12 +34,18 @@ public final class ContextCertificate {
     @Mixin
     private final ValidityOption validity = new ValidityOption();
 
+    @Mixin
+    private final GrantOptions access = new GrantOptions();
+
     /** Rejects conflicting flags before any request is sent. */
     void check(CommandContext context, Optional<HostAddress> host) throws CommandException {
         boolean hasFile = !context.globals().certificate.isEmpty();
         if (hasFile && !issuerAddress.isEmpty()) {
             throw CommandException.error(
                     "conflicting options: cannot specify both --certificate and --certificate-from");
+        }
+        if (access.stated().isPresent() && issuerAddress.isEmpty()) {
+            throw CommandException.error("--role, --stack and --allow apply only with --certificate-from");
         }
         if ((hasFile || !issuerAddress.isEmpty())
                 && host.map(address -> !(address instanceof HostAddress.Tcp)).orElse(false)) {
@@ -54,8 +62,8 @@ public final class ContextCertificate {
         return validity.duration();
     }
 
-    /** Returns the certificate as PEM text; empty if none was requested. {@code name} is the context's name. */
-    Optional<String> obtainPem(CommandContext context, String name)
+    /** Returns the certificate as PEM text; empty if none was requested. {@code name} is the context's name, and {@code replaced} the file of the certificate that it has. */
+    Optional<String> obtainPem(CommandContext context, String name, Optional<Path> replaced)
             throws CommandException, ClusterException, InterruptedException {
         if (!context.globals().certificate.isEmpty()) {
             return Optional.of(readPem(context, context.globals().certificateFile()));
@@ -63,7 +71,35 @@ public final class ContextCertificate {
         if (issuerAddress.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(requestCertificate(context, GlobalOptions.parseHost(issuerAddress), name, lifetime()));
+        var issuer = GlobalOptions.parseHost(issuerAddress);
+        var lifetime = lifetime();
+        try (var client = context.connector().connect(issuer)) {
+            String holder = name(context, name);
+            var grant = access.isGiven()
+                    ? access.grant()
+                    : GrantOptions.inherited(
+                            holder, renewed(client.certificates().list(), holder, replaced));
+            var issued = client.certificates().issue(holder, lifetime, grant);
+            context.printNotice(summary(issued.client()));
+            return Optional.of(issued.text());
+        }
+    }
+
+    /** A context's certificate can have any name, so only a context without a readable one goes by the name. */
+    private static List<Trust.Client> renewed(List<Trust.Client> valid, String name, Optional<Path> replaced) {
+        Optional<String> id = replaced.flatMap(ContextCertificate::readId);
+        return valid.stream()
+                .filter(client -> id.map(client.id().value()::equals)
+                        .orElseGet(() -> client.name().equals(name)))
+                .toList();
+    }
+
+    private static Optional<String> readId(Path file) {
+        try {
+            return Optional.of(ClientCertificate.read(file).id());
+        } catch (ClusterException _) {
+            return Optional.empty();
+        }
     }
 
     private static String readPem(CommandContext context, Path file) throws CommandException, ClusterException {
@@ -78,7 +114,7 @@ public final class ContextCertificate {
     }
 
     /**
-     * Requests a certificate from the manager at the address. The certificate is named after the user and the context.
+     * Renews the certificate that the address carries. Only an admin's can do that, so the new one is an admin's too.
      */
     static String requestCertificate(CommandContext context, HostAddress manager, String name, Duration lifetime)
             throws ClusterException, InterruptedException {

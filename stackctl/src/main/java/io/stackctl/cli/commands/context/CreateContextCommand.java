@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl context create production --host ssh://root@manager1",
-            "  stackctl context create production --host tcp://manager1:2377 --certificate-from ssh://root@manager1",
+            "  stackctl context create production --host tcp://manager1:2377 --certificate-from ssh://root@manager1 --role admin",
             "  stackctl context create production --host tcp://manager1:2377 --certificate ci.pem",
             "  stackctl context use production",
             "",
@@ -54,7 +54,7 @@ public final class CreateContextCommand implements Callable<Integer> {
         var host = hosts.getFirst();
         context.contexts().checkAvailable(name);
         certificate.check(context, Optional.of(host));
-        var pem = certificate.obtainPem(context, name);
+        var pem = certificate.obtainPem(context, name, Optional.empty());
         if (host instanceof HostAddress.Tcp && pem.isEmpty()) {
             throw CommandException.error(
                     "a tcp:// host needs a client certificate: request one from a manager with --certificate-from "

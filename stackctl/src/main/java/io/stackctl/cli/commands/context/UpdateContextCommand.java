@@ -7,6 +7,7 @@ import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.NamedContexts;
 import io.stackctl.cli.framework.NamedContexts.NamedContext;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -65,8 +66,10 @@ public final class UpdateContextCommand implements Callable<Integer> {
         if (renew) {
             new ContextRenewal(context).run(before, after, certificate.lifetime());
         } else {
-            var pem = certificate.obtainPem(context, name);
-            if (host instanceof HostAddress.Tcp && pem.isEmpty() && !hasCertificate(before)) {
+            var pem = certificate.obtainPem(context, name, certificateFile(before));
+            if (host instanceof HostAddress.Tcp
+                    && pem.isEmpty()
+                    && certificateFile(before).isEmpty()) {
                 throw CommandException.error(
                         "a tcp:// host needs a client certificate: request one from a manager with --certificate-from "
                                 + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
@@ -81,8 +84,7 @@ public final class UpdateContextCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private static boolean hasCertificate(NamedContext namedContext) {
-        return namedContext.host() instanceof HostAddress.Tcp tcp
-                && tcp.certificate().isPresent();
+    private static Optional<Path> certificateFile(NamedContext namedContext) {
+        return namedContext.host() instanceof HostAddress.Tcp tcp ? tcp.certificate() : Optional.empty();
     }
 }

@@ -40,7 +40,7 @@ final class DetailQueries {
             return Optional.empty();
         }
         var services = client.services(Optional.of(name), List.of()).services();
-        var changes = RevisionChanges.of(client, stack.get(), RevisionChanges.Style.EDITS);
+        var changes = RevisionChanges.of(client, stack.get(), RevisionChanges.Style.EDITS, true);
         var rows = RevisionRows.of(stack.get(), services, clock.instant(), changes);
         return Optional.of(new Value.Items(List.copyOf(rows)));
     }

@@ -151,7 +151,8 @@ public final class ImportCommand implements Callable<Integer> {
             if (!deploy) {
                 context.print(PlanPrinter.text(
                         client.plan(StackRequest.preview(context, imported)),
-                        SocketNotes.of(imported.spec().services())));
+                        SocketNotes.of(imported.spec().services()),
+                        context.isPersonPresent()));
                 return ExitCode.SUCCESS;
             }
             if (client.stacks().stream()

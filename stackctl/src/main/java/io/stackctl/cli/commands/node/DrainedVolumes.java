@@ -77,7 +77,14 @@ final class DrainedVolumes {
         var progress = new TransferProgress(context, false, 0);
         try (progress) {
             client.volumes()
-                    .move(volume, node.value(), ANY_NODE, false, new VolumeClient.WriteOptions(false, false), progress);
+                    .move(
+                            volume,
+                            node.value(),
+                            ANY_NODE,
+                            false,
+                            new VolumeClient.WriteOptions(false, false),
+                            List.of(),
+                            progress);
             return true;
         } catch (ClusterException failure) {
             context.printNotice("error while moving " + volume + ": "

@@ -63,10 +63,8 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
             description = "Output format: text, json or markdown (default: text)")
     private PlanFormat planFormat = PlanFormat.TEXT;
 
-    @Option(
-            names = "--show-values",
-            description = "With -o markdown, show environment values, commands, health checks and labels")
-    private boolean showValues;
+    @Mixin
+    private final ValuesOption values = new ValuesOption();
 
     @Option(
             names = "--show-contents",
@@ -124,9 +122,9 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
                     HazardCheck.of(client).hazards(built.request(), plan), HazardCheck.consent(built.request()));
             context.print(
                     switch (planFormat) {
-                        case TEXT -> PlanPrinter.text(preview, notes, contents, hazards);
-                        case MARKDOWN -> PlanPrinter.markdown(preview, notes, showValues, contents, hazards);
-                        case JSON -> PlanJson.of(preview, notes, hazards);
+                        case TEXT -> PlanPrinter.text(preview, notes, values.showsValues(context), contents, hazards);
+                        case MARKDOWN -> PlanPrinter.markdown(preview, notes, values.isGiven(), contents, hazards);
+                        case JSON -> PlanJson.of(preview, notes, values.showsValues(context), hazards);
                     });
             return (exitCode && plan.to() != plan.from() ? ExitCode.CHANGES : ExitCode.SUCCESS).number();
         } catch (ClusterException refused) {
@@ -138,7 +136,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
     private boolean showsContents() {
         return switch (planFormat) {
             case TEXT -> showContents || context.isPersonPresent();
-            case MARKDOWN -> showContents || (showValues && context.isPersonPresent());
+            case MARKDOWN -> showContents || (values.isGiven() && context.isPersonPresent());
             case JSON -> false;
         };
     }

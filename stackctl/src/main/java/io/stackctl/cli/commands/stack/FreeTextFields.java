@@ -2,6 +2,7 @@ package io.stackctl.cli.commands.stack;
 
 import io.stackctl.plan.FieldChange;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Hides the values of a plan's free-text fields, where users may put passwords, whether or not they look like secrets.
@@ -29,7 +30,12 @@ final class FreeTextFields {
 
     private FreeTextFields() {}
 
-    static FieldChange hide(FieldChange field) {
+    /** Values that look like secrets were masked before, and stay masked in either case. */
+    static UnaryOperator<FieldChange> redaction(boolean showValues) {
+        return showValues ? UnaryOperator.identity() : FreeTextFields::hide;
+    }
+
+    private static FieldChange hide(FieldChange field) {
         if (!isFreeText(field)) {
             return field;
         }

@@ -44,6 +44,9 @@ public final class HistoryCommand implements Callable<Integer>, ProjectCommand {
     private boolean changes;
 
     @Mixin
+    private final ValuesOption values = new ValuesOption();
+
+    @Mixin
     private final ListOptions list = new ListOptions();
 
     public HistoryCommand(CommandContext context) {
@@ -83,15 +86,18 @@ public final class HistoryCommand implements Callable<Integer>, ProjectCommand {
     private String screen(ClusterClient client, Stack found) throws ClusterException, InterruptedException {
         var tasks = client.tasks(Optional.of(stack), List.of());
         var report = StackReport.of(found, tasks, List.of(), context.clock().instant());
-        var changed = RevisionChanges.of(client, found, changes ? Style.EDITS : Style.SUMMARY);
+        var changed =
+                RevisionChanges.of(client, found, changes ? Style.EDITS : Style.SUMMARY, values.showsValues(context));
         return new HistoryScreen(report, changed, !changes, TerminalWidth.ofOutput(context)).text();
     }
 
     private List<Value.Struct> rows(ClusterClient client, Stack found)
             throws CommandException, ClusterException, InterruptedException {
         var services = client.services(Optional.of(stack), List.of()).services();
-        Map<Long, List<String>> changed =
-                changes ? RevisionChanges.of(client, found, list.isDefault() ? Style.EDITS : Style.FIELDS) : Map.of();
+        Map<Long, List<String>> changed = changes
+                ? RevisionChanges.of(
+                        client, found, list.isDefault() ? Style.EDITS : Style.FIELDS, values.showsValues(context))
+                : Map.of();
         return RevisionRows.of(found, services, context.clock().instant(), changed);
     }
 }

@@ -7,6 +7,7 @@ import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.Hazard;
+import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.rehearsal.Forecast;
 import io.stackctl.template.Json;
@@ -23,7 +24,7 @@ final class PlanJson {
 
     private PlanJson() {}
 
-    static String of(Preview preview, List<String> notes, PlanHazards hazards) {
+    static String of(Preview preview, List<String> notes, boolean showValues, PlanHazards hazards) {
         var plan = preview.plan();
         var json = new PlanJson()
                 .put("stack", Value.of(plan.stack()))
@@ -31,12 +32,13 @@ final class PlanJson {
                 .put("from", Value.of(plan.from()))
                 .put("to", Value.of(plan.to()))
                 .put("changes", Value.of(plan.to() != plan.from()))
-                .put("steps", items(plan.steps(), PlanJson::step))
+                .put("steps", items(plan.steps(), step -> step(step, showValues)))
                 .put(
                         "drift",
                         items(
                                 plan.drift(),
                                 drift -> drift.field()
+                                        .map(FreeTextFields.redaction(showValues))
                                         .map(PlanJson::field)
                                         .orElseGet(() -> new PlanJson().put("removed", Value.of(true)))
                                         .put("service", Value.of(drift.service()))
@@ -77,7 +79,8 @@ final class PlanJson {
         return Json.indented(json.value()) + "\n";
     }
 
-    private static Value step(PlanStep step) {
+    private static Value step(PlanStep step, boolean showValues) {
+        var redaction = FreeTextFields.redaction(showValues);
         var json = new PlanJson()
                 .put("kind", Value.of(step.subject().kind().text()))
                 .put("name", Value.of(step.subject().name()))
@@ -96,9 +99,11 @@ final class PlanJson {
                                     case LEFT_FILE -> "keep";
                                 }));
             case PlanStep.NewVersion(var _, var before, var after, var usedBy, var files) -> {
+                // A config's version is a plain hash, against which a password in its content could be guessed.
+                boolean hidden = !showValues && step.subject().kind() == ObjectKind.CONFIG;
                 json.put("action", Value.of("new-version"))
-                        .put("before", Value.of(before))
-                        .put("after", Value.of(after))
+                        .put("before", Value.of(hidden ? FieldChange.HIDDEN : before))
+                        .put("after", Value.of(hidden ? FieldChange.HIDDEN : after))
                         .put("used_by", Value.of(usedBy));
                 if (!files.isEmpty()) {
                     json.put("files", items(files, file -> field(file).value()));
@@ -108,7 +113,11 @@ final class PlanJson {
                 json.put("action", Value.of("change"))
                         .put("effect", Value.of(PlanPrinter.effect(effect)))
                         .put("tasks_replaced", Value.of(replacedTasks(effect)))
-                        .put("fields", items(changed, field -> field(field).value()));
+                        .put(
+                                "fields",
+                                items(
+                                        changed,
+                                        field -> field(redaction.apply(field)).value()));
         }
         return json.value();
     }

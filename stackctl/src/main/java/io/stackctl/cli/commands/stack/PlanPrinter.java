@@ -37,7 +37,7 @@ public final class PlanPrinter {
 
     private PlanPrinter(Preview preview, List<String> notes, boolean showValues, Map<String, List<String>> contents) {
         this.contents = contents;
-        this.redaction = showValues ? UnaryOperator.identity() : FreeTextFields::hide;
+        this.redaction = FreeTextFields.redaction(showValues);
         this.plan = preview.plan();
         this.forecast = new ForecastText(plan, preview.forecast());
         this.downtime = preview.downtime();
@@ -47,15 +47,20 @@ public final class PlanPrinter {
     }
 
     /** {@code notes} are messages about the compose files, printed with the other warnings. */
-    public static String text(Preview preview, List<String> notes) {
-        return text(preview, notes, Map.of(), PlanHazards.NONE);
+    public static String text(Preview preview, List<String> notes, boolean showValues) {
+        return text(preview, notes, showValues, Map.of(), PlanHazards.NONE);
     }
 
     /** {@code contents} has the lines to print below each changed config, by its name. */
-    static String text(Preview preview, List<String> notes, Map<String, List<String>> contents, PlanHazards hazards) {
+    static String text(
+            Preview preview,
+            List<String> notes,
+            boolean showValues,
+            Map<String, List<String>> contents,
+            PlanHazards hazards) {
         var sections = new ArrayList<>(DataLossText.section(preview.plan().dataLoss()));
         sections.addAll(hazards.lines());
-        return new PlanPrinter(preview, notes, true, contents)
+        return new PlanPrinter(preview, notes, showValues, contents)
                 .print(sections).stream().map(TerminalText::singleLine).collect(Collectors.joining("\n", "", "\n"));
     }
 

@@ -42,19 +42,21 @@ public final class RevisionChanges {
     private final StackSpec before;
     private final StackSpec after;
     private final Style style;
+    private final UnaryOperator<FieldChange> redaction;
     private final List<String> lines = new ArrayList<>();
 
-    private RevisionChanges(StackSpec before, StackSpec after, Style style) {
+    private RevisionChanges(StackSpec before, StackSpec after, Style style, boolean showValues) {
         this.before = before;
         this.after = after;
         this.style = style;
+        this.redaction = FreeTextFields.redaction(showValues);
     }
 
     /**
      * Returns the changes by revision number, each relative to the previous retained revision. The oldest revision has
      * nothing to be compared with, so it gets a placeholder line.
      */
-    public static Map<Long, List<String>> of(ClusterClient client, Stack stack, Style style)
+    public static Map<Long, List<String>> of(ClusterClient client, Stack stack, Style style, boolean showValues)
             throws ClusterException, InterruptedException {
         var changes = new TreeMap<Long, List<String>>();
         Optional<StackSpec> before = Optional.empty();
@@ -62,14 +64,15 @@ public final class RevisionChanges {
             var spec = client.revisions().describe(stack.name(), revision.number());
             changes.put(
                     revision.number(),
-                    before.map(old -> between(old, spec, style)).orElse(List.of("oldest retained revision")));
+                    before.map(old -> between(old, spec, style, showValues))
+                            .orElse(List.of("oldest retained revision")));
             before = Optional.of(spec);
         }
         return changes;
     }
 
-    private static List<String> between(StackSpec before, StackSpec after, Style style) {
-        var changes = new RevisionChanges(before, after, style);
+    private static List<String> between(StackSpec before, StackSpec after, Style style, boolean showValues) {
+        var changes = new RevisionChanges(before, after, style, showValues);
         changes.compare("service", StackSpec::services, ServiceSpec::name, RevisionChanges::fields);
         changes.compare("network", StackSpec::networks, NetworkSpec::name, (_, _) -> List.of());
         changes.compare("secret", StackSpec::secrets, SecretSpec::name, (_, _) -> List.of());
@@ -79,11 +82,7 @@ public final class RevisionChanges {
 
     /** One line for each edit of a service, as in {@code diff}. */
     public static List<String> edits(String stack, ServiceSpec before, ServiceSpec after) {
-        return edits(stack, fields(before, after));
-    }
-
-    private static List<String> edits(String stack, List<FieldChange> fields) {
-        return FieldLines.of(stack, fields, UnaryOperator.identity());
+        return FieldLines.of(stack, fields(before, after), UnaryOperator.identity());
     }
 
     private static List<FieldChange> fields(ServiceSpec before, ServiceSpec after) {
@@ -119,8 +118,8 @@ public final class RevisionChanges {
     private void addChanged(String title, List<FieldChange> fields) {
         lines.add(style == Style.SUMMARY && !fields.isEmpty() ? title + ": " + summary(fields) : title);
         List<String> details = switch (style) {
-            case FIELDS -> fields.stream().map(PlanPrinter::line).toList();
-            case EDITS -> edits(after.name(), fields);
+            case FIELDS -> fields.stream().map(redaction).map(PlanPrinter::line).toList();
+            case EDITS -> FieldLines.of(after.name(), fields, redaction);
             case SUMMARY -> List.of();
         };
         details.forEach(line -> lines.add("    " + line));

@@ -1,9 +1,11 @@
 package io.stackctl.cli.commands.swarm;
 
 import io.stackctl.cli.commands.doctor.TrustRuleChecks;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.GrantOptions;
 import io.stackctl.cluster.TrustRule;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,6 +89,9 @@ public final class AddTrustRuleCommand implements Callable<Integer> {
     @Mixin
     private final GrantOptions grant = new GrantOptions();
 
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
+
     public AddTrustRuleCommand(CommandContext context) {
         this.context = context;
     }
@@ -95,7 +100,7 @@ public final class AddTrustRuleCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         var rule = rule();
         try (var client = context.connect()) {
-            var digest = client.trustRules().add(rule);
+            var digest = accept.submit(context, accepted -> client.trustRules().add(rule, accepted));
             TrustRuleChecks.risks(rule).forEach(risk -> context.printNotice("Warning: " + risk + "."));
             context.printNotice("Jobs need STACKCTL_HOST=tcp://MANAGER and STACKCTL_CA_DIGEST=" + digest);
         }

@@ -1,12 +1,15 @@
 package io.stackctl.cli.commands.swarm;
 
+import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.commands.context.ContextCertificate;
 import io.stackctl.cli.framework.AtomicNewFile;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.FileErrors;
+import io.stackctl.cli.framework.GrantOptions;
 import io.stackctl.cli.framework.ValidityOption;
+import io.stackctl.cluster.Grant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -25,17 +28,18 @@ import picocli.CommandLine.Parameters;
         description = "Create a client certificate for connecting to the swarm over tcp://",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  stackctl swarm client create ci -o ci.pem",
+            "  stackctl swarm client create alice --role view -o alice.pem",
             "  stackctl swarm client create ci --role deploy --stack 'shop*'",
             "  stackctl --host ssh://root@manager1 swarm client create ci --valid 90d -o ci.pem",
             "  STACKCTL_HOST=tcp://manager1 STACKCTL_CERTIFICATE=ci.pem stackctl ls",
-            "  stackctl swarm client create laptop --docker-certs ~/.docker",
+            "  stackctl swarm client create laptop --role admin --docker-certs ~/.docker",
             "  docker --tlsverify -H tcp://manager1:2376 service ls",
             "",
             "To use Docker's tools, open their port by starting the daemon with stackd --docker-listen 2376.",
             "The private key is generated locally and is never sent to the cluster.",
             "The file contains the certificate, its key and the swarm's root certificates. Anyone who has "
-                    + "it has the client's role. The default role, admin, equals root on every node.",
+                    + "it has the client's role. The role admin equals root on every node.",
+            "A new name needs --role. Without it, the certificate gets the role, stacks and --allow values of the valid certificates with its name.",
             "The certificate is valid until it expires, it is revoked (swarm client rm), or the root CA "
                     + "is rotated (swarm ca --rotate)."
         })
@@ -71,11 +75,10 @@ public final class CreateClientCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var lifetime = validity.duration();
-        var grant = access.grant();
+        var stated = access.stated();
         if (!dockerDirectory.isEmpty()) {
-            if (!grant.isAdmin()) {
-                throw CommandException.error(
-                        "--docker-certs needs the admin role, because Docker's tools can reach the engine");
+            if (stated.isPresent()) {
+                requireAdmin(stated.get());
             }
             return writeForDocker(Path.of(dockerDirectory), lifetime);
         }
@@ -85,7 +88,7 @@ public final class CreateClientCommand implements Callable<Integer> {
                         "refusing to print a private key to a terminal: specify a file with -o, or redirect the output");
             }
             try (var client = context.connect()) {
-                var issued = client.certificates().issue(name, lifetime, grant);
+                var issued = client.certificates().issue(name, lifetime, grant(client));
                 context.print(issued.text());
                 context.printNotice(ContextCertificate.summary(issued.client()));
             }
@@ -94,7 +97,7 @@ public final class CreateClientCommand implements Callable<Integer> {
         var file = output.isEmpty() ? name + ".pem" : output;
         try (var newFile = AtomicNewFile.create(Path.of(file));
                 var client = context.connect()) {
-            var issued = client.certificates().issue(name, lifetime, grant);
+            var issued = client.certificates().issue(name, lifetime, grant(client));
             newFile.output().write(issued.text().getBytes(StandardCharsets.UTF_8));
             newFile.commit();
             context.printNotice(ContextCertificate.summary(issued.client()));
@@ -105,6 +108,23 @@ public final class CreateClientCommand implements Callable<Integer> {
         }
         context.printLine(file);
         return ExitCode.SUCCESS.number();
+    }
+
+    private Grant grant(ClusterClient client) throws Exception {
+        return access.isGiven()
+                ? access.grant()
+                : GrantOptions.inherited(
+                        name,
+                        client.certificates().list().stream()
+                                .filter(valid -> valid.name().equals(name))
+                                .toList());
+    }
+
+    private static void requireAdmin(Grant grant) throws CommandException {
+        if (!grant.isAdmin()) {
+            throw CommandException.error(
+                    "--docker-certs needs the admin role, because Docker's tools can reach the engine");
+        }
     }
 
     /** Opens all three files before sending the request, so that no certificate is issued that cannot be saved. */
@@ -119,7 +139,9 @@ public final class CreateClientCommand implements Callable<Integer> {
                     var certificate = AtomicNewFile.create(directory.resolve("cert.pem"));
                     var key = AtomicNewFile.create(directory.resolve("key.pem"));
                     var client = context.connect()) {
-                var issued = client.certificates().issue(name, lifetime);
+                var grant = grant(client);
+                requireAdmin(grant);
+                var issued = client.certificates().issue(name, lifetime, grant);
                 var files = issued.dockerFiles();
                 write(ca, files.roots());
                 write(certificate, files.certificate());

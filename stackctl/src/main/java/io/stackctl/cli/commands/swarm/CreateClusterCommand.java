@@ -70,6 +70,10 @@ public final class CreateClusterCommand implements Callable<Integer> {
         }
         context.printNotice("The cluster and the context " + name + " are set up. Running stackctl doctor.");
         int code = new DoctorCommand(context.inContext(name)).call();
+        if (context.contexts().selectsOtherThan(name)) {
+            context.printNotice("The current context is still "
+                    + context.contexts().current() + ". To use the new cluster, run: stackctl context use " + name);
+        }
         context.printNotice(nextSteps(hosts.size()));
         return code;
     }

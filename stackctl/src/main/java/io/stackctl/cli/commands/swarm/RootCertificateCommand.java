@@ -99,7 +99,7 @@ public final class RootCertificateCommand implements Callable<Integer> {
                     context.printNotice(
                             "The rotation is complete, so the client certificate that this command used is no longer "
                                     + "valid. Create a new one on a manager with: stackctl swarm client create; for a context, run: "
-                                    + "stackctl context update NAME --certificate-from ssh://root@MANAGER");
+                                    + "stackctl context update NAME --certificate-from ssh://root@MANAGER --role admin");
                 }
                 context.print(format(root));
             }

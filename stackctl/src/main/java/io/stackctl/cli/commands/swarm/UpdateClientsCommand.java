@@ -3,6 +3,7 @@ package io.stackctl.cli.commands.swarm;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.GrantOptions;
 import io.stackctl.cli.framework.RemovalOutput;
 import java.util.ArrayList;
 import java.util.List;

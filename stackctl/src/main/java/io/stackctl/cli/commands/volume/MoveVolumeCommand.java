@@ -1,10 +1,13 @@
 package io.stackctl.cli.commands.volume;
 
+import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.transfer.TransferProgress;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl volume move --use-existing shop_data node1",
             "",
             "Copies the data while the tasks run, stops them for the last changes, and starts them on NODE.",
-            "If the nodes cannot copy it while the tasks run, the command warns and stops them for the whole copy.",
+            "If the nodes cannot copy it while the tasks run, the command asks before it stops them for the whole copy.",
             "The old copy stays until you remove it. Interrupting the command abandons the move."
         })
 public final class MoveVolumeCommand implements Callable<Integer> {
@@ -41,6 +44,9 @@ public final class MoveVolumeCommand implements Callable<Integer> {
     @Mixin
     private final WriteOptions options = new WriteOptions();
 
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
+
     public MoveVolumeCommand(CommandContext context) {
         this.context = context;
     }
@@ -54,8 +60,14 @@ public final class MoveVolumeCommand implements Callable<Integer> {
         if (useExisting && options.replace) {
             throw CommandException.error("--use-existing and --replace cannot be used together");
         }
-        try (var client = context.connect();
-                var progress = new TransferProgress(context, options.quiet, 0)) {
+        try (var client = context.connect()) {
+            return accept.submit(context, "no service was stopped", accepted -> move(client, accepted))
+                    .number();
+        }
+    }
+
+    private ExitCode move(ClusterClient client, List<String> accepted) throws Exception {
+        try (var progress = new TransferProgress(context, options.quiet, 0)) {
             try {
                 client.volumes()
                         .move(
@@ -64,11 +76,12 @@ public final class MoveVolumeCommand implements Callable<Integer> {
                                 VolumeCopies.resolveNode(client, target),
                                 useExisting,
                                 options.toRequest(),
+                                accepted,
                                 progress);
             } catch (ClusterException failure) {
                 throw progress.withRecoveryHint(failure, name);
             }
         }
-        return ExitCode.SUCCESS.number();
+        return ExitCode.SUCCESS;
     }
 }

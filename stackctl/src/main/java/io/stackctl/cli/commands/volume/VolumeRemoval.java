@@ -6,6 +6,7 @@ import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.Confirmation;
+import io.stackctl.policy.VolumeDeletion;
 import io.stackctl.spec.Namespace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,7 +33,7 @@ public final class VolumeRemoval {
 
     /** Selects the volumes that the stacks own. External volumes, and those that other services mount, are left out. */
     public static VolumeRemoval ofStacks(CommandContext context, ClusterClient client, List<String> stacks)
-            throws ClusterException, InterruptedException {
+            throws CommandException, ClusterException, InterruptedException {
         var listed = client.volumes().list(List.of(), true);
         VolumeCopies.printWarnings(context, listed);
         var stackServices = new ArrayList<String>();
@@ -58,7 +59,23 @@ public final class VolumeRemoval {
                 removal.add(volume, volume.copies());
             }
         }
+        removal.requirePermission();
         return removal;
+    }
+
+    /** The manager would refuse only after the stacks have been removed. */
+    private void requirePermission() throws CommandException, ClusterException, InterruptedException {
+        if (entries.isEmpty()) {
+            return;
+        }
+        var grant = client.managers().grant();
+        for (var entry : entries) {
+            var denial = VolumeDeletion.denial(grant, entry.stack(), entry.volume());
+            if (denial.isPresent()) {
+                throw CommandException.error("Permission denied: this client has " + grant.text() + ", " + denial.get()
+                        + ". Nothing was removed. To remove the stack and keep its volumes, omit --volumes");
+            }
+        }
     }
 
     void add(VolumeState volume, List<VolumeState.Copy> copies) {
